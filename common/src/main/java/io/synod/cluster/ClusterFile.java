@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,7 @@ public final class ClusterFile {
             "synod\\.(trimmer|portoffset|tokenfile|cafile|http\\.(acceptor|proposer|learner|replica|client)[0-9]+)");
 
     private static final int BYTES_MAX = 1 << 20;
+    private static final Pattern SIZE = Pattern.compile("([0-9]{1,9}) *(MB|KB|B?)");
     private static final Pattern YAML_NAME = Pattern.compile(".*\\.ya?ml", Pattern.CASE_INSENSITIVE);
 
     /** By their names in the form of {@link PropertyNames#uniform}. */
@@ -314,7 +316,27 @@ public final class ClusterFile {
         return ClientSettings.of(layout, quorums)
                 .withLearner(learner)
                 .withLeaderTimeoutNanos(timing.leaderTimeout().toNanos())
-                .withDatagramBytesMax(datagramBytesMax());
+                .withDatagramBytesMax(datagramBytesMax())
+                .withValueBytesMax(valueBytesMax());
+    }
+
+    /** The largest value to send, in bytes. Where the file has a lower limit, or one that only services can read, proposers judge. */
+    private int valueBytesMax() {
+        Setting limit = settings.get(PropertyNames.uniform("paxos.limits.value-bytes-max"));
+        if (limit == null) {
+            return ProtocolLimits.VALUE_BYTES_USUAL;
+        }
+        Matcher size = SIZE.matcher(limit.value().strip().toUpperCase(Locale.ROOT));
+        if (!size.matches()) {
+            return ProtocolLimits.VALUE_BYTES_MAX;
+        }
+        int unit = switch (size.group(2)) {
+            case "MB" -> 1 << 20;
+            case "KB" -> 1 << 10;
+            default -> 1;
+        };
+        return Math.clamp(Long.parseLong(size.group(1)) * unit, ProtocolLimits.VALUE_BYTES_USUAL,
+                ProtocolLimits.VALUE_BYTES_MAX);
     }
 
     /** The largest datagram to send: as configured, or what the interfaces carry that a client's socket is bound to. */

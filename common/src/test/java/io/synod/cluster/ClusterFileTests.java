@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,14 @@ class ClusterFileTests {
         assertThat(cluster.quorums()).isEqualTo(Quorums.majority(3));
         assertThat(cluster.isLocal()).isTrue();
         assertThat(cluster.datagramBytesMax()).isEqualTo(ProtocolLimits.DATAGRAM_BYTES_MAX);
+    }
+
+    @Test
+    void clientsSendValuesAsLargeAsTheFileAllows() {
+        assertThat(ClusterFile.usual().clientSettings().valueBytesMax()).isEqualTo(1 << 20);
+        Map.of("4MB", 4, "2048 kb", 2, "3145728", 3, "1KB", 1, "${LIMIT}", 16).forEach((text, megabytes) -> assertThat(
+                ClusterFile.of("paxos.limits.value-bytes-max=" + text).clientSettings().valueBytesMax()).as(text)
+                .isEqualTo(megabytes << 20));
     }
 
     @Test

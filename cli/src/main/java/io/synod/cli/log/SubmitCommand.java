@@ -92,7 +92,7 @@ public final class SubmitCommand implements Callable<Integer> {
         // It belongs to the process, and stays open until that ends.
         OutputStream out = new FileOutputStream(FileDescriptor.out);
         try (SubmitPipeline pipeline = SubmitPipeline.start(file, options, out, err)) {
-            @Nullable CommandFailure mistake = submitTo(pipeline);
+            @Nullable CommandFailure mistake = submitTo(pipeline, file.clientSettings().valueBytesMax());
             SubmitTally tally = pipeline.finish();
             tally.summary().forEach(err::println);
             if (stoppedEarly) {
@@ -106,11 +106,11 @@ public final class SubmitCommand implements Callable<Integer> {
     }
 
     /** Returns what is wrong with the input, if something is: what was submitted before is waited for all the same. */
-    private @Nullable CommandFailure submitTo(SubmitPipeline pipeline) throws IOException {
+    private @Nullable CommandFailure submitTo(SubmitPipeline pipeline, int valueBytesMax) throws IOException {
         String given = value;
         try {
             if (given == null) {
-                submitLines(System.in, pipeline);
+                submitLines(System.in, pipeline, valueBytesMax);
             } else {
                 pipeline.submit(List.of(Bytes.wrap(given.getBytes(StandardCharsets.UTF_8))));
             }
@@ -121,8 +121,8 @@ public final class SubmitCommand implements Callable<Integer> {
     }
 
     /** Submits lines until the input ends, or until one was not delivered: what follows is not read then. */
-    private void submitLines(InputStream in, SubmitPipeline pipeline) throws IOException {
-        LineReader reader = new LineReader(in, SubmitPipeline.VALUE_BYTES_MAX, raw);
+    private void submitLines(InputStream in, SubmitPipeline pipeline, int valueBytesMax) throws IOException {
+        LineReader reader = new LineReader(in, valueBytesMax, raw);
         while (!pipeline.isFailing()) {
             List<Bytes> lines = reader.next(BATCH_LINES_MAX);
             if (lines.isEmpty()) {

@@ -11,7 +11,6 @@ import io.synod.client.ClientView;
 import io.synod.cluster.ClusterFile;
 import io.synod.learner.LearnerView;
 import io.synod.protocol.Bytes;
-import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.SessionLimits;
 import io.synod.role.Output;
 import io.synod.runtime.LoopUnavailableException;
@@ -29,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  * its line is written, and when too many are kept the submitting thread waits.
  */
 final class SubmitPipeline implements AutoCloseable {
-
-    /** The largest value that is taken, in bytes. */
-    static final int VALUE_BYTES_MAX = ProtocolLimits.VALUE_BYTES_USUAL;
 
     private static final long OUTSTANDING_BYTES_MAX = 32L << 20;
     private static final long WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
