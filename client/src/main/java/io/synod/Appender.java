@@ -5,14 +5,12 @@ import io.synod.client.ClientSettings;
 import io.synod.client.RefusalReason;
 import io.synod.cluster.ClientNode;
 import io.synod.cluster.ClusterFile;
-import io.synod.protocol.Bytes;
 import io.synod.runtime.EventLoop;
+import io.synod.submission.Turns;
 import io.synod.submission.ValueOutcome;
 import io.synod.submission.ValueSubmissions;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
@@ -25,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Appender implements AutoCloseable {
 
-    /** What a value counts beside its bytes, for what is kept of it. */
-    private static final int OVERHEAD_BYTES = 256;
     private static final long UNDER_WAY_BYTES = 16L << 20;
     private static final long PUT_OFF_BYTES_MAX = 1L << 20;
 
@@ -35,44 +31,49 @@ final class Appender implements AutoCloseable {
     private final ReadPoints readPoints;
     private final LocalLog localLog;
     private final Callbacks callbacks;
-    private final Gathered gathered;
+    /** Where outcomes are told. */
+    private final Executor outcomes;
+    private final int valueBytesMax;
     private final Turns<Position> positions;
     /** Of the thread of the callbacks. */
-    private final List<ValueSubmissions.Single> putOff = new ArrayList<>();
-    private long putOffBytes;
+    private ValueGroup putOff = new ValueGroup();
+    private ValueGroup held = new ValueGroup();
+    /** True until what was held has been sent, so that nothing overtakes it. */
+    private volatile boolean holds;
     private final Room room = new Room(UNDER_WAY_BYTES);
     private final LongAdder decided = new LongAdder();
     private final LongAdder refused = new LongAdder();
     private final LongAdder unknown = new LongAdder();
 
     private Appender(ClientNode node, ValueSubmissions submissions, ReadPoints readPoints, LocalLog localLog,
-            Callbacks callbacks, Gathered gathered) {
+            Callbacks callbacks, boolean forApplication, int valueBytesMax) {
         this.node = node;
         this.submissions = submissions;
         this.readPoints = readPoints;
         this.localLog = localLog;
         this.callbacks = callbacks;
-        this.gathered = gathered;
+        this.outcomes = forApplication ? this::callBack : Runnable::run;
+        this.valueBytesMax = valueBytesMax;
         this.positions = new Turns<>(
-                () -> readPoints.ask().thenApply(last -> Position.of(last.logId(), last.instance() + 1, 0)));
+                () -> readPoints.ask().thenApply(last -> Position.of(last.logId(), last.instance() + 1, 0)), () -> {});
     }
 
     /**
      * Starts the client node.
      *
-     * @param locates whether outcomes need the index of a value; it takes a question to a learner now and then
+     * @param forApplication whether outcomes go to the application: they are told on the thread of the callbacks, and have the index of a
+     *        value, which takes a question to a learner now and then. Otherwise they are told on the loop's thread, or the submitting one
      * @throws SynodException if no UDP socket can be opened
      */
-    static Appender start(ClusterFile cluster, Learners learners, Callbacks callbacks, boolean locates) {
+    static Appender start(ClusterFile cluster, Learners learners, Callbacks callbacks, boolean forApplication) {
         AtomicReference<@Nullable ValueSubmissions> made = new AtomicReference<>();
         AtomicReference<@Nullable ReadPoints> reads = new AtomicReference<>();
         AtomicReference<@Nullable LocalLog> local = new AtomicReference<>();
         AtomicReference<@Nullable EventLoop> loop = new AtomicReference<>();
         Duration deadline = cluster.time("paxos.client.deadline");
-        ClientSettings settings = cluster.clientSettings().withLocates(locates);
+        ClientSettings settings = cluster.clientSettings().withLocates(forApplication);
         ClientSettings own = deadline == null ? settings : settings.withDeadlineNanos(deadline.toNanos());
         try {
-            Gathered gathered = new Gathered(callbacks);
             ClientNode node = ClientNode.start(cluster, random -> {
                 Client client = new Client(own, random);
                 made.set(new ValueSubmissions(client, () -> started(loop)));
@@ -81,14 +82,15 @@ final class Appender implements AutoCloseable {
                 local.set(new LocalLog(client, () -> started(loop), learners, points));
                 return client;
             }, output -> {
-                gathered.together(() -> present(made).accept(output));
+                present(made).accept(output);
                 // What was decided before a read point is handed on before it.
                 present(local).accept(output);
                 present(reads).accept(output);
             });
             loop.set(node.loop());
             node.loop().whenEnded(present(local)::end);
-            return new Appender(node, present(made), present(reads), present(local), callbacks, gathered);
+            return new Appender(node, present(made), present(reads), present(local), callbacks,
+                    forApplication, own.valueBytesMax());
         } catch (IOException e) {
             throw new SynodException("cannot open a UDP socket: " + e.getMessage(), e);
         }
@@ -109,58 +111,98 @@ final class Appender implements AutoCloseable {
     /**
      * Submits a value as soon as there is room. What follows on outcomes that came together goes out together.
      *
-     * @param outcome told once, on the loop's thread or this one; must not wait
+     * @param outcome told once; must neither wait nor throw
      */
     void submit(byte[] value, @Nullable String key, Consumer<ValueOutcome> outcome) throws InterruptedException {
         takeRoom(value);
-        ValueSubmissions.Single one = single(value, key, outcome);
         if (callbacks.isThisThread()) {
-            putOff(one);
+            putOff(value, key, outcome);
         } else {
-            submissions.submitTogether(List.of(one));
+            ValueGroup one = new ValueGroup();
+            add(one, value, key, outcome);
+            submit(one);
         }
     }
 
-    /** Waits until there is room for a value, and takes it for {@link #submitAdmitted}. */
+    /** Waits until there is room for a value, and takes it for {@link #add}. */
     void takeRoom(byte[] value) throws InterruptedException {
-        room.take(bytes(value));
+        if (room.taken() >= UNDER_WAY_BYTES) {
+            node.loop().beforeWaiting();
+        }
+        room.take(ValueGroup.roomOf(value.length));
     }
 
     /** Gives back the room of a value that is not submitted. */
     void giveRoom(byte[] value) {
-        room.give(bytes(value));
+        room.give(ValueGroup.roomOf(value.length));
     }
 
-    /** Submits a value for which room was taken, at once and without waiting. */
-    void submitAdmitted(byte[] value, Consumer<ValueOutcome> outcome) {
-        submissions.submitTogether(List.of(single(value, null, outcome)));
+    /** Adds a value for which room was taken to a group; one that is too large is refused alone. */
+    void add(ValueGroup group, byte[] value, @Nullable String key, Consumer<ValueOutcome> outcome) {
+        if (value.length <= valueBytesMax) {
+            group.add(value, key, outcome);
+        } else {
+            send(new ValueGroup().add(value, key, outcome));
+        }
     }
 
-    private ValueSubmissions.Single single(byte[] value, @Nullable String key, Consumer<ValueOutcome> outcome) {
-        return new ValueSubmissions.Single(Bytes.wrap(value), key == null ? null : Bytes.ofUtf8(key), known -> {
-            giveRoom(value);
-            count(known);
-            outcome.accept(known);
+    /** Waits for room, and keeps a command back to go ahead of whatever any thread submits next. Not where values have keys. */
+    void hold(byte[] value, Consumer<ValueOutcome> outcome) throws InterruptedException {
+        takeRoom(value);
+        if (callbacks.isThisThread()) {
+            submitPutOff();
+        }
+        synchronized (this) {
+            add(held, value, null, outcome);
+            holds = true;
+        }
+    }
+
+    /** Submits what is held, and values for which room was taken, at once and without waiting. */
+    void submit(ValueGroup group) {
+        if (!holds) {
+            send(group);
+            return;
+        }
+        synchronized (this) {
+            ValueGroup all = held.addAll(group);
+            held = new ValueGroup();
+            send(all);
+            holds = !held.isEmpty();
+        }
+    }
+
+    private void send(ValueGroup group) {
+        if (group.isEmpty()) {
+            return;
+        }
+        submissions.submit(group.values(), group.keys(), (first, count, outcome) -> {
+            room.give(group.room(first, count));
+            counterOf(outcome).add(count);
+            outcomes.execute(() -> group.tell(first, count, outcome));
         });
     }
 
-    private void putOff(ValueSubmissions.Single one) {
+    private void putOff(byte[] value, @Nullable String key, Consumer<ValueOutcome> outcome) {
+        if (!putOff.takes(key)) {
+            submitPutOff();
+        }
         if (putOff.isEmpty()) {
             callbacks.putOff(this::submitPutOff);
         }
-        putOff.add(one);
-        putOffBytes += one.value().length() + OVERHEAD_BYTES;
+        add(putOff, value, key, outcome);
         // The next one may wait for room, which must not be taken by what waits here.
-        if (putOffBytes >= PUT_OFF_BYTES_MAX) {
+        if (putOff.room() >= PUT_OFF_BYTES_MAX) {
             submitPutOff();
         }
     }
 
     private void submitPutOff() {
-        List<ValueSubmissions.Single> all = List.copyOf(putOff);
-        putOff.clear();
-        putOffBytes = 0;
-        submissions.submitTogether(all);
+        ValueGroup group = putOff;
+        if (!group.isEmpty()) {
+            putOff = new ValueGroup();
+            submit(group);
+        }
     }
 
     /** To be called before this thread waits: what it submitted must not wait for that. */
@@ -168,23 +210,20 @@ final class Appender implements AutoCloseable {
         if (callbacks.isThisThread()) {
             submitPutOff();
         }
+        node.loop().beforeWaiting();
     }
 
-    private static int bytes(byte[] value) {
-        return value.length + OVERHEAD_BYTES;
+    /** Runs what an application has hung on an outcome. */
+    void callBack(Runnable task) {
+        callbacks.execute(task, node.loop()::runOrWake);
     }
 
-    private void count(ValueOutcome outcome) {
-        switch (outcome) {
-            case ValueOutcome.Decided _ -> decided.increment();
-            case ValueOutcome.Unknown _ -> unknown.increment();
-            default -> refused.increment();
-        }
-    }
-
-    /** Runs what applications hang on the outcomes of values. */
-    Executor callbacks() {
-        return gathered;
+    private LongAdder counterOf(ValueOutcome outcome) {
+        return switch (outcome) {
+            case ValueOutcome.Decided _ -> decided;
+            case ValueOutcome.Unknown _, ValueOutcome.NodeFailed _ -> unknown;
+            default -> refused;
+        };
     }
 
     /** The position after all that was decided anywhere, for all who ask at a time. */
@@ -246,6 +285,8 @@ final class Appender implements AutoCloseable {
 
     @Override
     public void close() {
+        submit(new ValueGroup());
+        node.loop().beforeWaiting();
         node.close();
         room.close();
     }

@@ -1,22 +1,27 @@
 package io.synod;
 
+import io.synod.runtime.SideTask;
 import java.util.ArrayDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /**
- * Runs what applications hang on outcomes, one after the other on a thread of its own. Who hands something over wakes that thread only if it has
- * nothing to do: outcomes come by the hundred thousand a second. Thread-safe.
+ * Runs what applications hang on outcomes, one after the other: on the loop that has the outcomes, or on a thread of its own. Who hands something
+ * over wakes that thread only if nothing else waits: outcomes come by the hundred thousand a second. Thread-safe.
  */
-final class Callbacks implements Executor, AutoCloseable {
+final class Callbacks implements Executor, SideTask, AutoCloseable {
 
     private final ConcurrentLinkedQueue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     /** How many were handed over and not run; who raises it from 0 wakes the thread. */
     private final AtomicInteger waiting = new AtomicInteger();
     private final Thread thread = Thread.ofPlatform().name("synod-callbacks").daemon().unstarted(this::run);
-    /** Only this thread uses it. */
+    /** Held by the thread that runs them. */
+    private final ReentrantLock running = new ReentrantLock();
+    /** Of that thread. */
     private final ArrayDeque<Runnable> putOff = new ArrayDeque<>();
     private volatile boolean closed;
     private volatile boolean ended;
@@ -25,9 +30,9 @@ final class Callbacks implements Executor, AutoCloseable {
         thread.start();
     }
 
-    /** Whether this is the thread that runs them. */
+    /** Whether this is the thread that runs them now. */
     boolean isThisThread() {
-        return Thread.currentThread() == thread;
+        return running.isHeldByCurrentThread();
     }
 
     /** Called by a task: has something run right after it. */
@@ -37,29 +42,57 @@ final class Callbacks implements Executor, AutoCloseable {
 
     @Override
     public void execute(Runnable task) {
+        execute(task, SideTask::wake);
+    }
+
+    /** @param starter is given this, to run or to wake it, unless that was seen to already */
+    void execute(Runnable task, Consumer<SideTask> starter) {
         tasks.add(task);
         if (waiting.getAndIncrement() == 0) {
-            LockSupport.unpark(thread);
+            starter.accept(this);
         }
         if (ended) {
             // Outcomes come also after the end.
-            runAll();
+            runUpTo(Integer.MAX_VALUE);
         }
     }
 
+    @Override
+    public void runHere() {
+        if (!running.tryLock() || !runAndUnlock(waiting.get())) {
+            wake();
+        }
+    }
+
+    @Override
+    public void wake() {
+        LockSupport.unpark(thread);
+    }
+
+    @SuppressWarnings("LockNotBeforeTry") // runAndUnlock has it
     private void run() {
         while (!closed || waiting.get() > 0) {
-            if (waiting.addAndGet(-runAll()) == 0 && !closed) {
+            running.lock();
+            if (runAndUnlock(Integer.MAX_VALUE) && !closed) {
                 LockSupport.park(this);
             }
         }
         ended = true;
-        runAll();
+        runUpTo(Integer.MAX_VALUE);
     }
 
-    private int runAll() {
+    /** Returns whether nothing is left. */
+    private boolean runAndUnlock(int tasksMax) {
+        try {
+            return waiting.addAndGet(-runUpTo(tasksMax)) == 0;
+        } finally {
+            running.unlock();
+        }
+    }
+
+    private int runUpTo(int tasksMax) {
         int done = 0;
-        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+        for (Runnable task = tasks.poll(); task != null; task = done < tasksMax ? tasks.poll() : null) {
             done++;
             runOne(task);
             for (Runnable after = isThisThread() ? putOff.poll() : null; after != null; after = putOff.poll()) {
@@ -70,7 +103,7 @@ final class Callbacks implements Executor, AutoCloseable {
     }
 
     /** Runs a task, whose failure ends nothing else. */
-    static void runOne(Runnable task) {
+    private static void runOne(Runnable task) {
         try {
             task.run();
         } catch (RuntimeException | Error e) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Brings one copy up to date, on a thread of its own: from the newest snapshot, by the commands of the log after it. Now and then it gives
- * learners a snapshot.
+ * learners a snapshot. While that thread waits at the end of the log, the client's loop may apply commands in its place ({@link LocalReader}).
  */
 final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
 
@@ -68,8 +68,9 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
         return lock;
     }
 
+    /** Whether this thread is the one that brings the copy up to date now. */
     boolean isThisThread() {
-        return Thread.currentThread() == thread;
+        return Thread.currentThread() == thread || lock.isWriteLockedByCurrentThread();
     }
 
     /** Why this copy has stopped, in one line; null while it has not. */

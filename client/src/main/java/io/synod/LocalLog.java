@@ -52,7 +52,7 @@ final class LocalLog {
 
     /** Returns a reader, which has something to read soon, or is at its end. */
     LocalReader join() {
-        LocalReader reader = new LocalReader();
+        LocalReader reader = new LocalReader(loop.get()::runOrWake);
         if (!loop.get().execute((_, _) -> join(reader))) {
             reader.end();
         }

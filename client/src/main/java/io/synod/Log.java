@@ -1,5 +1,6 @@
 package io.synod;
 
+import io.synod.protocol.LogId;
 import io.synod.submission.ValueOutcome;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -8,9 +9,13 @@ import org.jspecify.annotations.Nullable;
 /** The log, with values of one type. {@link Synod#log} makes it. Thread-safe. */
 public final class Log<T> {
 
+    /** The id of a log as text, which all positions in it share. */
+    private record Name(long log, String text) {}
+
     private final Appender appender;
     private final Learners learners;
     private final Codec<T> codec;
+    private volatile Name name = new Name(LogId.UNKNOWN.value(), LogId.UNKNOWN.toString());
 
     Log(Appender appender, Learners learners, Codec<T> codec) {
         this.appender = appender;
@@ -51,8 +56,7 @@ public final class Log<T> {
             throw new IllegalArgumentException("the value begins like the command of a replicated object");
         }
         try {
-            appender.submit(bytes, key,
-                    outcome -> appender.callbacks().execute(() -> complete(position, outcome)));
+            appender.submit(bytes, key, outcome -> complete(position, outcome));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             position.completeExceptionally(new RefusedException(RefusedException.Reason.UNAVAILABLE,
@@ -61,12 +65,21 @@ public final class Log<T> {
         return position;
     }
 
-    private static void complete(CompletableFuture<Position> position, ValueOutcome outcome) {
+    private void complete(CompletableFuture<Position> position, ValueOutcome outcome) {
         if (outcome instanceof ValueOutcome.Decided decided) {
-            position.complete(Position.of(decided.log(), decided.instance(), Math.max(0, decided.index())));
+            position.complete(new Position(nameOf(decided.log()), decided.instance(), Math.max(0, decided.index())));
         } else {
             position.completeExceptionally(Appender.failure(outcome));
         }
+    }
+
+    private String nameOf(LogId log) {
+        Name known = name;
+        if (known.log != log.value()) {
+            known = new Name(log.value(), log.toString());
+            name = known;
+        }
+        return known.text;
     }
 
     /** Reads from a position on. */

@@ -23,7 +23,7 @@ final class LogFeed implements AutoCloseable {
     private static final long JOIN_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long JOIN_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
-    /** Takes what is read, in order. */
+    /** Takes what is read, in order, during a {@link #read}: on that thread, or on the client's loop. */
     interface Consumer {
 
         /** A value. */
@@ -134,7 +134,7 @@ final class LogFeed implements AutoCloseable {
     }
 
     private boolean read(LocalLog from, LocalReader near, long nanos, Consumer consumer) throws InterruptedException {
-        LocalReader.Part part = near.take(nanos);
+        LocalReader.Part part = near.take(nanos, next -> giveIfNext(next, consumer));
         if (part == null) {
             from.requireHeard();
             return false;
@@ -153,6 +153,16 @@ final class LogFeed implements AutoCloseable {
             joinWaitNanos = JOIN_NANOS_MIN;
             part = left == 1 ? null : near.poll();
         }
+        consumer.complete(instance);
+        return true;
+    }
+
+    private boolean giveIfNext(LocalReader.Part part, Consumer consumer) {
+        if (closed || part.instance() != instance) {
+            return false;
+        }
+        give(part, consumer);
+        joinWaitNanos = JOIN_NANOS_MIN;
         consumer.complete(instance);
         return true;
     }

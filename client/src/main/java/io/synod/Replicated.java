@@ -1,5 +1,6 @@
 package io.synod;
 
+import io.synod.submission.Turns;
 import io.synod.submission.ValueOutcome;
 import java.lang.reflect.Method;
 import java.security.SecureRandom;
@@ -8,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,12 @@ import org.jspecify.annotations.Nullable;
  * in one order; queries run at this one. {@link Synod#replicate} makes it. Thread-safe; a command must not call it.
  */
 public final class Replicated<T> implements AutoCloseable {
+
+    private enum Sending {
+        AWAITED, WITH_NEXT, AT_ONCE
+    }
+
+    private static final long CLOSE_MILLIS_MAX = 1_000;
 
     private final LocalCopy<T> copy;
     private final MachineEntry entries;
@@ -30,17 +38,21 @@ public final class Replicated<T> implements AutoCloseable {
     private final T call;
     private final T read;
     private final T local;
+    /** Of the thread that begins a turn. */
+    private ValueGroup turn = new ValueGroup();
+    private volatile @Nullable Call lastWithNext;
 
-    Replicated(String name, Class<T> type, T object, Appender appender, Executor callbacks, Learners learners) {
+    Replicated(String name, Class<T> type, T object, Appender appender, Learners learners) {
         this.copy = new LocalCopy<>(type, object);
         this.entries = new MachineEntry(name);
         this.appender = appender;
-        this.callbacks = callbacks;
+        this.callbacks = appender::callBack;
         this.loop = new CopyLoop(name, copy, learners, appender.localLog(), caller, calls);
         this.turns = new Turns<>(
-                () -> appender.readPoints().ask().thenCompose(last -> loop.progress().reached(last.instance())));
+                () -> appender.readPoints().ask().thenCompose(last -> loop.progress().reached(last.instance())),
+                this::submitTurn);
         this.call = copy.proxy((method, arguments) -> copy.operation(method).isCommand()
-                ? await(submit(copy.encode(method, arguments), true)).get()
+                ? await(submit(copy.encode(method, arguments), Sending.AWAITED)).get()
                 : query(method, arguments, true));
         this.read = copy.proxy((method, arguments) -> query(method, arguments, true));
         this.local = copy.proxy((method, arguments) -> query(method, arguments, false));
@@ -76,6 +88,18 @@ public final class Replicated<T> implements AutoCloseable {
      * @return what the command returned, or what it threw. What follows on it runs on a thread of this library and should not wait there
      */
     public <R> CompletableFuture<R> async(Function<T, R> command) {
+        return async(command, Sending.AT_ONCE);
+    }
+
+    /**
+     * As {@link #async(Function)}, for a command after which this thread often calls again at once, such as the release of a lock. It waits a moment
+     * (10 to 20 ms at most) to share an instance with the next command. The order of commands is kept.
+     */
+    public <R> CompletableFuture<R> asyncWithNext(Function<T, R> command) {
+        return async(command, Sending.WITH_NEXT);
+    }
+
+    private <R> CompletableFuture<R> async(Function<T, R> command, Sending sending) {
         List<byte[]> recorded = copy.record(object -> {
             var _ = command.apply(object);
         });
@@ -84,7 +108,7 @@ public final class Replicated<T> implements AutoCloseable {
                     + recorded.stream().map(copy::describe).toList());
         }
         CompletableFuture<R> result = new CompletableFuture<>();
-        var _ = submit(recorded.getFirst(), false).whenCompleteAsync((outcome, failure) -> {
+        var _ = submit(recorded.getFirst(), sending).whenCompleteAsync((outcome, failure) -> {
             Throwable thrown = failure == null ? outcome.failure() : failure;
             if (thrown == null) {
                 result.complete(cast(outcome.value()));
@@ -101,16 +125,25 @@ public final class Replicated<T> implements AutoCloseable {
     }
 
     /** Returns once there is room for the command, which is submitted at once or in its turn. */
-    private Call submit(byte[] command, boolean inTurn) {
+    private Call submit(byte[] command, Sending sending) {
         requireUsable();
         long number = numbers.getAndIncrement();
         byte[] entry = entries.write(caller, number, command);
         Call waiting = new Call();
         try {
-            if (inTurn) {
+            if (sending == Sending.AWAITED) {
                 appender.submitAll();
                 appender.takeRoom(entry);
                 turns.call(ended -> submitInTurn(number, entry, waiting, ended));
+            } else if (sending == Sending.WITH_NEXT) {
+                calls.put(number, waiting);
+                appender.hold(entry, outcome -> decided(number, waiting, outcome));
+                lastWithNext = waiting;
+                // It goes with the next turn at the latest, and counts as one of its calls.
+                turns.callSoon(ended -> {
+                    var _ = waiting.whenComplete((_, _) -> ended.run());
+                });
+                requireOutcome(number, waiting);
             } else {
                 calls.put(number, waiting);
                 appender.submit(entry, null, outcome -> decided(number, waiting, outcome));
@@ -134,8 +167,14 @@ public final class Replicated<T> implements AutoCloseable {
         }
         waiting.whenEnded(ended);
         calls.put(number, waiting);
-        appender.submitAdmitted(entry, outcome -> decided(number, waiting, outcome));
+        appender.add(turn, entry, null, outcome -> decided(number, waiting, outcome));
         requireOutcome(number, waiting);
+    }
+
+    private void submitTurn() {
+        ValueGroup group = turn;
+        turn = new ValueGroup();
+        appender.submit(group);
     }
 
     private void decided(long number, Call waiting, ValueOutcome outcome) {
@@ -213,9 +252,14 @@ public final class Replicated<T> implements AutoCloseable {
         return loop.progress().applied();
     }
 
-    /** Lets this copy go; the others live on. */
+    /** Lets this copy go; the others live on. Waits up to a second for commands of {@link #asyncWithNext}. */
     @Override
     public void close() {
+        Call last = lastWithNext;
+        if (last != null && !last.isDone()) {
+            appender.submitAll();
+            last.handle((_, _) -> true).completeOnTimeout(false, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS).join();
+        }
         loop.close();
     }
 }

@@ -85,9 +85,9 @@ public final class Synod implements AutoCloseable {
         return started;
     }
 
-    private Appender start(boolean locates) {
+    private Appender start(boolean forApplication) {
         try {
-            return Appender.start(cluster, learners, callbacks, locates);
+            return Appender.start(cluster, learners, callbacks, forApplication);
         } catch (ConfigurationException e) {
             throw new SynodException(String.valueOf(e.getMessage()), e);
         }
@@ -119,7 +119,7 @@ public final class Synod implements AutoCloseable {
      * @throws IllegalArgumentException if a method is neither, or something has a type that cannot be stored
      */
     public <T> Replicated<T> replicate(String name, Class<T> type, T object) {
-        Replicated<T> replicated = new Replicated<>(name, type, object, commands(), callbacks, learners);
+        Replicated<T> replicated = new Replicated<>(name, type, object, commands(), learners);
         synchronized (this) {
             open.add(replicated);
         }

@@ -2,6 +2,7 @@ package io.synod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.runtime.SideTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -59,23 +60,24 @@ class CallbacksTests {
     }
 
     @Test
-    void whatIsHandedOverTogetherRunsAsOneAndAFailureEndsNothing() {
-        List<Runnable> handed = new ArrayList<>();
-        List<String> run = new ArrayList<>();
-        Gathered gathered = new Gathered(handed::add);
-        gathered.execute(() -> run.add("alone"));
-        assertThat(handed).hasSize(1);
-        gathered.together(() -> {
-            gathered.execute(() -> {
-                throw new IllegalStateException("an application's fault ends nothing");
-            });
-            gathered.execute(() -> run.add("together"));
-            assertThat(handed).hasSize(1);
-        });
-        gathered.together(() -> {});
-        assertThat(handed).hasSize(2);
-        handed.forEach(Runnable::run);
-        assertThat(run).containsExactly("alone", "together");
+    void aThreadThatHelpsNeitherWaitsForNorOvertakesATaskThatRuns() throws Exception {
+        List<String> run = new CopyOnWriteArrayList<>();
+        CountDownLatch begun = new CountDownLatch(1);
+        CountDownLatch given = new CountDownLatch(1);
+        CompletableFuture<Boolean> last = new CompletableFuture<>();
+        try (Callbacks callbacks = new Callbacks()) {
+            Thread.startVirtualThread(() -> callbacks.execute(() -> {
+                begun.countDown();
+                awaitUninterruptibly(given);
+                run.add("first");
+            }, SideTask::runHere));
+            begun.await();
+            callbacks.execute(() -> last.complete(run.add("second")));
+            callbacks.runHere();
+            given.countDown();
+            last.get(30, TimeUnit.SECONDS);
+        }
+        assertThat(run).containsExactly("first", "second");
     }
 
     @Test

@@ -81,8 +81,8 @@ class LogFollowerTests {
         int state = shown - 1 + random.nextInt(loadedAt - shown + 20);
         int missing = random.nextInt(PAIR) == 0 ? loadedAt + 30 + random.nextInt(50) : INSTANCES + 1;
         LogFollower follower = new LogFollower();
-        LocalReader early = new LocalReader();
-        LocalReader late = new LocalReader();
+        LocalReader early = new LocalReader(_ -> {});
+        LocalReader late = new LocalReader(_ -> {});
         int lateFirst = 0;
         follower.add(early);
         for (int instance = shown; instance <= INSTANCES; instance++) {
@@ -108,7 +108,7 @@ class LogFollowerTests {
     @Test
     void whoDoesNotReadIsLetGo() {
         LogFollower follower = new LogFollower();
-        LocalReader reader = new LocalReader();
+        LocalReader reader = new LocalReader(_ -> {});
         follower.add(reader);
         follower.begin(LOG, LogState.empty());
         EntryWriter writer = new EntryWriter(64);

@@ -215,7 +215,7 @@ public final class Locks implements AutoCloseable {
 
     void release(Lease lease) {
         held.remove(lease);
-        var _ = replicated.async(table -> table.release(lease.key(), lease.fencingNumber()));
+        var _ = replicated.asyncWithNext(table -> table.release(lease.key(), lease.fencingNumber()));
     }
 
     /** Lets go of all locks that were acquired here. */

@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which thread drives a node. One at a time does, and may leave it to make a commit. If that one is not back soon, another takes over: a
+ * Which thread drives a node. One at a time does, and may leave it for a commit or a side task. If that one is not back soon, another takes over: a
  * node that says nothing while its disk is slow would count as gone.
  */
 final class Driver {
@@ -22,6 +22,7 @@ final class Driver {
     private final LongSupplier nanoClock;
     /** The thread that drives, or an {@link Away}. */
     private final AtomicReference<@Nullable Object> holder = new AtomicReference<>();
+    private volatile @Nullable Thread substitute;
     private volatile boolean ended;
 
     Driver(LongSupplier nanoClock) {
@@ -46,8 +47,23 @@ final class Driver {
                 || (held instanceof Away away && away.thread == self && holder.compareAndSet(held, self));
     }
 
+    /** Returns whether this thread drives the node, or has left it and nobody has taken over yet. */
+    boolean isHereOrAway() {
+        Object held = holder.get();
+        return (held instanceof Away away ? away.thread : held) == Thread.currentThread();
+    }
+
+    /** If this thread has left the node, another takes over at once. */
+    void giveUp() {
+        if (holder.get() instanceof Away away && away.thread == Thread.currentThread()
+                && holder.compareAndSet(away, new Away(away.thread, away.sinceNanos - 2 * AWAY_NANOS_MAX))) {
+            LockSupport.unpark(substitute);
+        }
+    }
+
     /** Waits until the thread that drives is away for long, and takes over; returns false when the loop has ended. */
     boolean awaitTurn() {
+        substitute = Thread.currentThread();
         while (!ended) {
             Object held = holder.get();
             if (held instanceof Away away && nanoClock.getAsLong() - away.sinceNanos > AWAY_NANOS_MAX

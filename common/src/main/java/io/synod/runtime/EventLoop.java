@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *    └──stop()──▶ STOPPED
  * </pre>
  *
- * The node belongs to the thread of {@link #run}. Where the store leaves it commits, another thread drives the node from the moment in
+ * The node belongs to the thread of {@link #run}. Where it runs commits or side tasks, another thread drives the node from the moment in
  * which one takes long. All other methods may be called by any thread. A loop runs once.
  */
 public final class EventLoop implements Runnable, CommitReports {
@@ -65,6 +65,7 @@ public final class EventLoop implements Runnable, CommitReports {
     private volatile boolean stopRequested;
     private volatile @Nullable Throwable failure;
     private final Driver driver;
+    private final SideTasks sideTasks;
     private volatile long lastRoundNanos;
     private final AtomicLong rounds = new AtomicLong();
     /** The time of the round; as the next, only for the thread that drives. */
@@ -83,6 +84,7 @@ public final class EventLoop implements Runnable, CommitReports {
         this.transport = transport;
         this.nanoClock = nanoClock;
         this.driver = new Driver(nanoClock);
+        this.sideTasks = new SideTasks(nanoClock);
         this.mailboxTasksMax = mailboxTasksMax;
         this.lastRoundNanos = nanoClock.getAsLong();
     }
@@ -149,6 +151,7 @@ public final class EventLoop implements Runnable, CommitReports {
         failure = cause;
         state.set(cause == null ? State.STOPPED : State.FAILED);
         driver.end();
+        sideTasks.wakeAll();
         transport.close();
         ended.complete(state.get());
         refuseMailbox();
@@ -156,6 +159,13 @@ public final class EventLoop implements Runnable, CommitReports {
 
     /** Returns whether this thread still drives the node. */
     private boolean round() throws IOException {
+        for (SideTask task = sideTasks.take(); task != null; task = sideTasks.take()) {
+            leave();
+            sideTasks.run(task);
+            if (!driver.isHere()) {
+                return false;
+            }
+        }
         roundNanos = nanoClock.getAsLong();
         int received = transport.receive(handler);
         boolean reported = takeReport();
@@ -187,17 +197,40 @@ public final class EventLoop implements Runnable, CommitReports {
 
     /** Commits on this thread, and returns whether it still drives the node. */
     private boolean commitHere() {
-        if (!hasSubstitute) {
-            hasSubstitute = true;
-            Thread.ofPlatform().daemon().name(Thread.currentThread().getName() + "-2").start(() -> drive(false));
-        }
-        driver.leave();
+        leave();
         node.commitHere();
         if (!driver.isHere()) {
             return false;
         }
         roundNanos = nanoClock.getAsLong();
         return true;
+    }
+
+    private void leave() {
+        if (!hasSubstitute) {
+            hasSubstitute = true;
+            Thread.ofPlatform().daemon().name(Thread.currentThread().getName() + "-2").start(() -> drive(false));
+        }
+        driver.leave();
+    }
+
+    /**
+     * Has a side task done. Called by the loop's thread, that one does it after the round, while such tasks are quick; otherwise the task's own
+     * thread is woken.
+     */
+    public void runOrWake(SideTask task) {
+        if (driver.isHereOrAway()) {
+            sideTasks.add(task);
+        }
+        // Asked again, since another thread may just have taken over, and found nothing.
+        if (!driver.isHereOrAway() || isEnded()) {
+            task.wake();
+        }
+    }
+
+    /** To be called before a thread waits for something of this loop: if it is the loop's, in a side task, another drives from now on. */
+    public void beforeWaiting() {
+        driver.giveUp();
     }
 
     private void await() throws IOException {

@@ -33,4 +33,12 @@ public sealed interface ValueOutcome {
 
     /** It was not taken: the node has stopped, or failed. */
     record NotRunning(String why) implements ValueOutcome {}
+
+    /** Returns the outcome of the value that is so many places behind this one's, in a range that has one outcome. */
+    default ValueOutcome further(int values) {
+        if (this instanceof Decided(LogId log, long instance, int index) && index >= 0) {
+            return new Decided(log, instance, index + values);
+        }
+        return this instanceof Unknown(SessionId session, long number) ? new Unknown(session, number + values) : this;
+    }
 }

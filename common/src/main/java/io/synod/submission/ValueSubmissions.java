@@ -46,15 +46,6 @@ public final class ValueSubmissions implements OutputSink {
         void accept(int first, int count, ValueOutcome outcome);
     }
 
-    /**
-     * A value to submit.
-     *
-     * @param value not to be changed afterwards
-     * @param key the value's idempotency key, null if it has none
-     * @param outcome told once what became of it, on the loop's thread, or on the submitting one when it is not taken; must not wait
-     */
-    public record Single(Bytes value, @Nullable Bytes key, Consumer<ValueOutcome> outcome) {}
-
     /** What one call submits; keys are those of the values, or null where none has one. */
     private record Arrival(List<Bytes> values, @Nullable List<ValueKey> keys, Outcomes outcomes) {}
 
@@ -113,7 +104,7 @@ public final class ValueSubmissions implements OutputSink {
      * @param outcome told once what became of it, on the loop's thread, or on this one when the value is not taken; must not wait
      */
     public void submit(Bytes value, @Nullable Bytes key, Consumer<ValueOutcome> outcome) {
-        submitTogether(List.of(new Single(value, key, outcome)));
+        submit(List.of(value), key == null ? null : List.of(key), (_, _, known) -> outcome.accept(known));
     }
 
     /**
@@ -124,30 +115,14 @@ public final class ValueSubmissions implements OutputSink {
      * @param outcomes told once of each value, on the loop's thread, or on this one when it is not taken
      */
     public void submit(List<Bytes> values, @Nullable List<Bytes> keys, Outcomes outcomes) {
-        submit(List.of(new Arrival(values, keys == null ? null : keysOf(keys, values), outcomes)));
-    }
-
-    /** Submits values as if one after the other; as far as there is room they go out together. */
-    public void submitTogether(List<Single> values) {
-        List<Arrival> together = new ArrayList<>(values.size());
-        for (Single one : values) {
-            List<ValueKey> key = one.key == null ? null : List.of(ValueKey.of(one.key, one.value));
-            together.add(new Arrival(List.of(one.value), key, (_, _, known) -> one.outcome.accept(known)));
-        }
-        submit(together);
-    }
-
-    private void submit(List<Arrival> together) {
-        if (together.isEmpty()) {
-            return;
-        }
-        int before = waiting.getAndAdd(together.size());
+        Arrival arrival = new Arrival(values, keys == null ? null : keysOf(keys, values), outcomes);
+        int before = waiting.getAndIncrement();
         if (before >= WAITING_MAX) {
-            waiting.addAndGet(-together.size());
-            together.forEach(one -> one.outcomes.accept(0, one.values.size(), new ValueOutcome.Overloaded()));
+            waiting.decrementAndGet();
+            outcomes.accept(0, values.size(), new ValueOutcome.Overloaded());
             return;
         }
-        arrivals.addAll(together);
+        arrivals.add(arrival);
         EventLoop target = loop.get();
         if (!followsLoop.get() && followsLoop.compareAndSet(false, true)) {
             target.whenEnded(() -> end(target));
@@ -317,23 +292,12 @@ public final class ValueSubmissions implements OutputSink {
                 return;
             }
             int step = Math.min(count - done, next.count - next.told);
-            next.outcomes.accept(next.told, step, further(outcome, done));
+            next.outcomes.accept(next.told, step, outcome.further(done));
             next.told += step;
             if (next.told == next.count) {
                 pending.removeFirst();
             }
             done += step;
         }
-    }
-
-    /** Returns the outcome of a value that follows the one that this is the outcome of. */
-    private static ValueOutcome further(ValueOutcome first, int values) {
-        return switch (first) {
-            case ValueOutcome.Decided(var log, long instance, int index) when values > 0 && index >= 0 ->
-                    new ValueOutcome.Decided(log, instance, index + values);
-            case ValueOutcome.Unknown(var session, long number) when values > 0 ->
-                    new ValueOutcome.Unknown(session, number + values);
-            default -> first;
-        };
     }
 }

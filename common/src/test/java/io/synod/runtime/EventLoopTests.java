@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.protocol.ClusterLayout;
-import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.message.Message;
@@ -14,14 +13,11 @@ import io.synod.role.Role;
 import io.synod.role.Sender;
 import io.synod.role.Write;
 import java.io.IOException;
-import java.net.SocketAddress;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -36,57 +32,6 @@ class EventLoopTests {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private record Said(String text) implements Output, Write {}
-
-    /** A transport without a network, which counts what the loop does with it. */
-    private static final class NoNetwork implements Transport {
-        private final Semaphore wakeups = new Semaphore(0);
-        private final AtomicInteger waits = new AtomicInteger();
-        private final AtomicInteger flushes = new AtomicInteger();
-        private final CountDownLatch closed = new CountDownLatch(1);
-        private volatile @Nullable RuntimeException onReceive;
-
-        @Override
-        public void open() {}
-
-        @Override
-        public int receive(DatagramHandler handler) {
-            RuntimeException e = onReceive;
-            if (e != null) {
-                throw e;
-            }
-            return 0;
-        }
-
-        @Override
-        public void send(NodeId to, @Nullable SocketAddress learned, ByteBuffer datagram) {}
-
-        @Override
-        public void flush() {
-            flushes.incrementAndGet();
-        }
-
-        @Override
-        public void await(long nanosMax) throws IOException {
-            waits.incrementAndGet();
-            try {
-                if (wakeups.tryAcquire(nanosMax, TimeUnit.NANOSECONDS)) {
-                    wakeups.drainPermits();
-                }
-            } catch (InterruptedException e) {
-                throw new IOException(e);
-            }
-        }
-
-        @Override
-        public void wakeup() {
-            wakeups.release();
-        }
-
-        @Override
-        public void close() {
-            closed.countDown();
-        }
-    }
 
     /** A role that says when it starts, when its timer fires and when it stops. */
     private static final class Sayer implements Role {

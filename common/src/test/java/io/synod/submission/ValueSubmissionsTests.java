@@ -114,22 +114,6 @@ class ValueSubmissionsTests {
 
     /** Nobody would ever say what became of them. */
     @Test
-    void singleValuesThatAreSubmittedTogetherEachGetTheirOutcome() throws Exception {
-        EventLoop loop = start();
-        List<String> told = new CopyOnWriteArrayList<>();
-        submissions.submitTogether(values("a", "b", "c").stream()
-                .map(value -> new ValueSubmissions.Single(value, null, outcome -> told.add(value + " " + outcome)))
-                .toList());
-        submissions.submitTogether(List.of());
-        loop.call((_, _) -> {
-            submissions.accept(new ClientOutput.Decided(0, 1, 3, 42, 7, 0));
-            return 0;
-        }).get(10, TimeUnit.SECONDS);
-        assertThat(told).hasSize(3).allMatch(text -> text.contains("instance=42"));
-        assertThat(told.getLast()).contains("index=9");
-    }
-
-    @Test
     void valuesThatMakeTheNodeFailGetAnOutcomeAndLaterOnesToo() throws Exception {
         start();
         CompletableFuture<ValueOutcome> first = new CompletableFuture<>();

@@ -18,6 +18,7 @@ import io.synod.lock.Locks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -88,6 +89,50 @@ class LibraryIT {
         }
         assertThatThrownBy(() -> log.append("late").get(SOON.toSeconds(), TimeUnit.SECONDS))
                 .hasCauseInstanceOf(RefusedException.class).hasMessageContaining("closed");
+    }
+
+    @Test
+    void valuesThatFollowOnOneOutcomeKeepTheirOrderAndOneThatIsTooLargeIsRefusedAlone() throws Exception {
+        try (Synod synod = connect()) {
+            Log<String> log = synod.log(Codec.TEXT);
+            List<CompletableFuture<Position>> appended = log.append("first")
+                    .thenApply(_ -> List.of(log.append("a"), log.append("x".repeat(2 << 20)), log.append("b"),
+                            log.append("c", "key-of-c"), log.append("d")))
+                    .get(SOON.toSeconds(), TimeUnit.SECONDS);
+            assertThatThrownBy(appended.get(1)::join).hasMessageContaining("largest size");
+            assertThat(IntStream.of(0, 2, 3, 4).mapToObj(i -> appended.get(i).join()).toList()).doesNotHaveDuplicates()
+                    .isSortedAccordingTo(
+                            Comparator.comparingLong(Position::instance).thenComparingInt(Position::index));
+        }
+    }
+
+    @Test
+    void aLockIsFreeRightAfterItsReleaseAndAfterItsHolderWasClosed() throws Exception {
+        for (int process = 0; process < 3; process++) {
+            try (Synod synod = connect(); Locks locks = new Locks(synod, "released")) {
+                for (int i = 0; i < 100; i++) {
+                    Objects.requireNonNull(locks.tryAcquire("key", Duration.ZERO), "the lock is not free").close();
+                }
+                assertThat(locks.tryAcquire("key", Duration.ZERO)).isNotNull();
+            }
+        }
+    }
+
+    @Test
+    void aCommandThatWaitsForTheNextKeepsItsPlace() throws Exception {
+        try (Synod synod = connect();
+                Replicated<Counter> counter = synod.replicate("ordered", Counter.class, new Counter.InMemory())) {
+            for (int i = 0; i < 100; i++) {
+                List<CompletableFuture<Long>> counts = counter.async(Counter::increment)
+                        .thenApply(_ -> List.of(counter.async(Counter::increment),
+                                counter.asyncWithNext(Counter::increment), counter.async(Counter::increment),
+                                counter.asyncWithNext(Counter::increment),
+                                CompletableFuture.completedFuture(counter.call().increment()),
+                                counter.asyncWithNext(Counter::increment)))
+                        .get(SOON.toSeconds(), TimeUnit.SECONDS);
+                assertThat(counts.stream().map(CompletableFuture::join).toList()).isSorted();
+            }
+        }
     }
 
     /** Kills the leader, a learner and one copy of the application under load. */

@@ -1,4 +1,4 @@
-package io.synod;
+package io.synod.submission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,7 +21,9 @@ class TurnsTests {
 
     private final BlockingQueue<CompletableFuture<Integer>> questions = new LinkedBlockingQueue<>();
     private final BlockingQueue<Runnable> submitted = new LinkedBlockingQueue<>();
-    private final Turns<Integer> turns = new Turns<>(this::question, 60_000);
+    /** How many commands were submitted at each flush. */
+    private final BlockingQueue<Integer> flushed = new LinkedBlockingQueue<>();
+    private final Turns<Integer> turns = new Turns<>(this::question, () -> flushed.add(submitted.size()), 60_000);
 
     private CompletableFuture<Integer> question() {
         CompletableFuture<Integer> question = new CompletableFuture<>();
@@ -59,6 +61,7 @@ class TurnsTests {
         assertThat(submitted).isEmpty();
         questions.take().complete(1);
         assertThat(answered).isDone();
+        assertThat(flushed.take()).isEqualTo(3);
         List<Runnable> together = List.of(submitted.take(), submitted.take(), submitted.take());
         turns.call(submitted::add);
         together.forEach(Runnable::run);
@@ -66,13 +69,33 @@ class TurnsTests {
         assertThat(waiting.join()).isEqualTo(2);
         submitted.take().run();
         assertThat(turns.ask()).isNotDone();
-        assertThat(questions).hasSize(1);
+        assertThat(questions.take()).isNotDone();
+    }
+
+    @Test
+    void aCommandThatIsCalledSoonGoesBeforeTheNextAndAlsoWithoutOne() throws Exception {
+        BlockingQueue<Integer> order = new LinkedBlockingQueue<>();
+        for (int i = 0; i <= 1_000; i++) {
+            int number = i;
+            Turns.Command command = ended -> {
+                order.add(number);
+                ended.run();
+            };
+            if (i % 2 == 0) {
+                turns.callSoon(command);
+            } else {
+                turns.call(command);
+            }
+        }
+        for (int i = 0; i <= 1_000; i++) {
+            assertThat(order.take()).isEqualTo(i);
+        }
     }
 
     /** Commands wait for a leader, of which queries need none. */
     @Test
     void aCommandWithoutAnOutcomeHoldsNobodyUpForLong() throws Exception {
-        Turns<Integer> quick = new Turns<>(this::question, 10);
+        Turns<Integer> quick = new Turns<>(this::question, () -> {}, 10);
         quick.call(submitted::add);
         CompletableFuture<Integer> answered = quick.ask();
         questions.take().complete(1);
@@ -94,7 +117,7 @@ class TurnsTests {
                 throw failures.removeFirst();
             }
             return CompletableFuture.completedFuture(7);
-        });
+        }, () -> {});
         assertThatThrownBy(broken.ask()::join).hasRootCauseMessage("closed");
         assertThat(broken.ask()).isCompletedWithValue(7);
     }
@@ -109,7 +132,7 @@ class TurnsTests {
             Turns<Long> times = new Turns<>(() -> {
                 long begun = clock.incrementAndGet();
                 return CompletableFuture.supplyAsync(() -> begun, network);
-            });
+            }, () -> {});
             List<Future<Boolean>> callers = new ArrayList<>();
             for (int i = 0; i < 60; i++) {
                 callers.add((i % 4 == 0 ? platform : virtual).submit(() -> {

@@ -1,4 +1,4 @@
-package io.synod;
+package io.synod.submission;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Whoever comes during a turn waits for a later one, so every answer is to a question that began after it was asked for. Thread-safe.
  */
-final class Turns<V> {
+public final class Turns<V> {
 
     /** Submits a command, without waiting, and has {@code ended} run when that has its outcome. */
     @FunctionalInterface
-    interface Command {
+    public interface Command {
         void submit(Runnable ended);
     }
 
@@ -39,24 +39,34 @@ final class Turns<V> {
     }
 
     private final Supplier<CompletableFuture<V>> question;
+    private final Runnable flush;
     private final long turnMillisMax;
     private List<Command> commands = new ArrayList<>();
     private @Nullable CompletableFuture<V> answer;
     private @Nullable Turn current;
     private boolean asked;
 
-    /** @param question asks, without waiting */
-    Turns(Supplier<CompletableFuture<V>> question) {
-        this(question, TURN_MILLIS_MAX);
+    /**
+     * @param question asks, without waiting
+     * @param flush is run behind the commands of each turn, and before any of the next
+     */
+    public Turns(Supplier<CompletableFuture<V>> question, Runnable flush) {
+        this(question, flush, TURN_MILLIS_MAX);
     }
 
-    Turns(Supplier<CompletableFuture<V>> question, long turnMillisMax) {
+    Turns(Supplier<CompletableFuture<V>> question, Runnable flush, long turnMillisMax) {
+        this.flush = flush;
         this.question = question;
         this.turnMillisMax = turnMillisMax;
     }
 
+    /** Makes turns in which there is nothing to ask. */
+    public static Turns<Void> ofCommands(Runnable flush) {
+        return new Turns<>(() -> CompletableFuture.completedFuture(null), flush);
+    }
+
     /** Is completed where the question's answer is. */
-    CompletableFuture<V> ask() {
+    public CompletableFuture<V> ask() {
         CompletableFuture<V> own;
         Turn gathering;
         synchronized (this) {
@@ -72,13 +82,21 @@ final class Turns<V> {
     }
 
     /** Has a command submitted, now or by another thread. */
-    void call(Command command) {
-        Turn gathering;
-        synchronized (this) {
-            commands.add(command);
-            gathering = gather();
+    public void call(Command command) {
+        begin(add(command));
+    }
+
+    /** Has a command submitted by another thread, so that what this one calls next goes with it. */
+    public void callSoon(Command command) {
+        Turn gathering = add(command);
+        if (gathering != null) {
+            Thread.startVirtualThread(() -> begin(gathering));
         }
-        begin(gathering);
+    }
+
+    private synchronized @Nullable Turn add(Command command) {
+        commands.add(command);
+        return gather();
     }
 
     /** Returns a turn that only gathers, which the first of them ends who can go on; null while calls are under way. */
@@ -120,10 +138,15 @@ final class Turns<V> {
             turn = new Turn(Math.max(1, called.size()));
             current = turn;
         }
-        var _ = turn.completeOnTimeout(null, turnMillisMax, TimeUnit.MILLISECONDS).thenRun(() -> next(turn));
-        called.forEach(command -> command.submit(() -> ended(turn)));
-        if (own != null) {
-            ask(own, turn);
+        try {
+            if (own == null) {
+                called.forEach(command -> command.submit(() -> ended(turn)));
+                flush.run();
+            } else {
+                ask(own, turn);
+            }
+        } finally {
+            var _ = turn.completeOnTimeout(null, turnMillisMax, TimeUnit.MILLISECONDS).thenRun(() -> next(turn));
         }
     }
 
