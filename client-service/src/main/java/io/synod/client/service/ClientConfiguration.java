@@ -115,8 +115,9 @@ class ClientConfiguration {
     ServletRegistrationBean<ValuesServlet> valuesServlet(
             ValueSubmissions submissions, ClientSettings settings, ByteBudget budget, JsonMapper mapper) {
         Duration wait = Duration.ofNanos(settings.deadlineNanos()).plus(OUTCOME_MARGIN);
+        PostedValues posted = new PostedValues(submissions::submit);
         return new ServletRegistrationBean<>(new ValuesServlet(
-                submissions::submit, settings.valueBytesMax(), budget, wait, new ProblemJson(mapper)),
+                posted::submit, settings.valueBytesMax(), budget, wait, new ProblemJson(mapper)),
                 ValuesServlet.PATH);
     }
 }

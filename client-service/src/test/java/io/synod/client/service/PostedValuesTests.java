@@ -1,0 +1,75 @@
+package io.synod.client.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.submission.ValueOutcome;
+import io.synod.submission.ValueSubmissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class PostedValuesTests {
+
+    private static final Bytes OPENER = Bytes.ofUtf8("begins the first turn");
+    private static final List<Bytes> CROWD = List.of(Bytes.ofUtf8("a"), Bytes.ofUtf8("b"));
+
+    private record Submitted(List<Bytes> values, @Nullable List<Bytes> keys, ValueSubmissions.Outcomes outcomes) {}
+
+    private final BlockingQueue<Submitted> submitted = new LinkedBlockingQueue<>();
+    private final List<CompletableFuture<ValueOutcome>> outcomes = new ArrayList<>();
+    private final PostedValues posted = new PostedValues(this::submit);
+
+    private void submit(List<Bytes> values, @Nullable List<Bytes> keys, ValueSubmissions.Outcomes told) {
+        if (values.contains(OPENER)) {
+            CROWD.forEach(value -> outcomes.add(posted.submit(value, null)));
+            told.accept(0, 1, decided(0));
+        } else {
+            submitted.add(new Submitted(values, keys, told));
+        }
+    }
+
+    private static ValueOutcome decided(int index) {
+        return new ValueOutcome.Decided(new LogId(1), 42, index);
+    }
+
+    @BeforeEach
+    void crowd() {
+        for (int i = 0; i < PostedValues.AT_ONCE_MAX; i++) {
+            assertThat(posted.submit(Bytes.ofUtf8("early"), null)).isNotDone();
+            assertThat(submitted.poll()).as("submitted at once").isNotNull();
+        }
+        assertThat(posted.submit(OPENER, null)).isDone();
+    }
+
+    @Test
+    void valuesThatComeDuringATurnGoTogetherAndEachHasItsPlace() throws Exception {
+        Submitted turn = submitted.take();
+        assertThat(turn.values()).isEqualTo(CROWD);
+        turn.outcomes().accept(0, 2, decided(7));
+        assertThat(outcomes).map(CompletableFuture::join).containsExactly(decided(7), decided(8));
+    }
+
+    @Test
+    void withoutRoomForAllEachIsTriedAlone() throws Exception {
+        submitted.take().outcomes().accept(0, 2, new ValueOutcome.Overloaded());
+        submitted.take().outcomes().accept(0, 1, decided(3));
+        submitted.take().outcomes().accept(0, 1, new ValueOutcome.Overloaded());
+        assertThat(outcomes).map(CompletableFuture::join).containsExactly(decided(3), new ValueOutcome.Overloaded());
+    }
+
+    @Test
+    void aValueKeepsItsKeyInACrowd() throws Exception {
+        assertThat(submitted.take().keys()).isNull();
+        assertThat(posted.submit(Bytes.ofUtf8("keyed"), Bytes.ofUtf8("key"))).isNotDone();
+        assertThat(submitted.remove().keys()).containsExactly(Bytes.ofUtf8("key"));
+    }
+}
