@@ -1,12 +1,9 @@
 package io.synod.benchmarks;
 
-import java.io.BufferedReader;
+import io.synod.benchmarks.FloorSocket.Part;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
-import java.nio.channels.DatagramChannel;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,154 +15,187 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /**
- * The least time that one value can take on this machine: only the datagrams and the syncs that it needs, between processes that do
- * nothing else. A client sends to a proposer, that to three acceptors, and each of these writes 4 KB to a file that need not grow,
- * syncs it, and answers the client, which waits for two.
+ * What this machine takes for the datagrams and syncs of one instance, between processes that do nothing else. A client sends to a proposer,
+ * that to three acceptors, and each of these writes to a file that need not grow, syncs it, and answers the client, which waits for two.
  *
  * <pre>
- *   java -cp 'target/classes:target/lib/*' io.synod.benchmarks.LatencyFloor DIRECTORY [SECONDS]
+ *   java -cp 'target/classes:target/lib/*' io.synod.benchmarks.LatencyFloor DIRECTORY [SECONDS [memory|durable OUTSTANDING BYTES]]
  * </pre>
  *
- * Prints p50 in microseconds with and without the syncs.
+ * Prints p50 in microseconds with and without the syncs. Given a load, it sends all that Synod does, sealed: votes also go to the proposer and
+ * a learner, and the values to the client and the learner, which stores them. It then prints values a second and p50.
  */
 public final class LatencyFloor {
 
     private static final int ACCEPTORS = 3;
     private static final int QUORUM = 2;
-    private static final int DATAGRAM_BYTES = 180;
+    private static final int VALUE_BYTES = 116;
     private static final int BLOCK_BYTES = 4 << 10;
-    private static final int BLOCKS = 4 << 10;
+    private static final int FILE_BYTES = 16 << 20;
+    private static final int LEARNER_SYNC_BYTES = 4 << 20;
     private static final int TURNS = 3;
+    private static final String ROLE = "--role";
 
-    private LatencyFloor() {}
+    private final Path directory;
+    private final boolean syncs;
+    private final boolean whole;
+    private final int bytes;
+
+    private LatencyFloor(Path directory, boolean syncs, boolean whole, int bytes) {
+        this.directory = directory;
+        this.syncs = syncs;
+        this.whole = whole;
+        this.bytes = bytes;
+    }
 
     /** Measures, or, started by itself, is one of the other processes. */
     public static void main(String[] args) throws Exception {
-        switch (args.length > 1 ? args[1] : "") {
-            case "acceptor" -> answer(Path.of(args[0]), Boolean.parseBoolean(args[2]));
-            case "proposer" -> forward(List.of(args).subList(2, args.length));
-            default -> {
-                int seconds = args.length > 1 ? Integer.parseInt(args[1]) : 5;
-                for (int turn = 0; turn < TURNS; turn++) {
-                    System.out.printf("without syncs %,d µs, with syncs %,d µs%n",
-                            measure(Path.of(args[0]), false, seconds), measure(Path.of(args[0]), true, seconds));
-                }
-            }
+        Path directory = Files.createDirectories(Path.of(args[0]));
+        if (args.length > 1 && args[1].equals(ROLE)) {
+            new LatencyFloor(directory, Boolean.parseBoolean(args[3]), Boolean.parseBoolean(args[4]),
+                    Integer.parseInt(args[5]))
+                    .serve(args[2], List.of(args).subList(6, args.length).stream().map(Integer::valueOf).toList());
+            return;
+        }
+        int seconds = args.length > 1 ? Integer.parseInt(args[1]) : 5;
+        if (args.length > 2) {
+            int outstanding = Integer.parseInt(args[3]);
+            Histogram micros =
+                    new LatencyFloor(directory, args[2].equals("durable"), true,
+                            outstanding * Integer.parseInt(args[4]))
+                            .measure(seconds);
+            System.out.printf("%d %d%n", micros.getTotalCount() * outstanding / seconds,
+                    micros.getValueAtPercentile(50));
+            return;
+        }
+        for (int turn = 0; turn < TURNS; turn++) {
+            System.out.printf("without syncs %,d µs, with syncs %,d µs%n",
+                    new LatencyFloor(directory, false, false, VALUE_BYTES).measure(seconds).getValueAtPercentile(50),
+                    new LatencyFloor(directory, true, false, VALUE_BYTES).measure(seconds).getValueAtPercentile(50));
         }
     }
 
-    private static long measure(Path directory, boolean syncs, int seconds) throws IOException {
+    private Histogram measure(int seconds) throws Exception {
         List<Process> processes = new ArrayList<>();
-        try (DatagramChannel channel = open()) {
-            List<String> proposer = new ArrayList<>(List.of(directory.toString(), "proposer"));
+        try (FloorSocket socket = new FloorSocket(whole)) {
+            int learner = whole ? start(processes, "learner", List.of()) : 0;
+            List<Integer> acceptors = new ArrayList<>();
             for (int id = 0; id < ACCEPTORS; id++) {
-                Path own = Files.createDirectories(directory.resolve("acceptor-" + id));
-                proposer.add(start(processes, List.of(own.toString(), "acceptor", String.valueOf(syncs))));
+                acceptors.add(start(processes, "acceptor", List.of(id, socket.port(), learner)));
             }
-            InetSocketAddress first = loopback(start(processes, proposer));
-            return load(channel, first, seconds);
+            return load(socket, start(processes, "proposer", acceptors), seconds);
         } finally {
             processes.forEach(Process::destroyForcibly);
         }
     }
 
-    /** Starts a process, and returns the port that it says it has. */
-    private static String start(List<Process> processes, List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC", "-cp",
-                        System.getProperty("java.class.path"), LatencyFloor.class.getName()));
-        command.addAll(arguments);
+    /** Starts a process with the options of this one, and returns the port that it says it has. */
+    private int start(List<Process> processes, String role, List<Integer> numbers) throws IOException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), LatencyFloor.class.getName(),
+                directory.toString(), ROLE, role, String.valueOf(syncs), String.valueOf(whole), String.valueOf(bytes)));
+        numbers.forEach(number -> command.add(number.toString()));
         Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         processes.add(process);
-        String port = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))
-                .readLine();
+        String port = process.inputReader(StandardCharsets.UTF_8).readLine();
         if (port == null) {
             throw new IOException("a process ended before it had a port");
         }
-        return port;
+        return Integer.parseInt(port);
     }
 
-    private static long load(DatagramChannel channel, InetSocketAddress proposer, int seconds) throws IOException {
+    /** Warms up for twice as long as it measures. */
+    private Histogram load(FloorSocket socket, int proposer, int seconds) throws Exception {
         Histogram micros = new Histogram(3);
-        ByteBuffer datagram = ByteBuffer.allocateDirect(DATAGRAM_BYTES);
-        int port = ((InetSocketAddress) channel.getLocalAddress()).getPort();
         long begin = System.nanoTime();
-        for (long number = 1, now = begin; now - begin < TimeUnit.SECONDS.toNanos(2L * seconds); number++) {
-            datagram.clear().putLong(0, number).putInt(Long.BYTES, port);
-            long sent = System.nanoTime();
-            channel.send(datagram, proposer);
-            for (int answers = 0; answers < QUORUM;) {
-                datagram.clear();
-                channel.receive(datagram);
-                answers += datagram.getLong(0) == number ? 1 : 0;
+        for (long number = 1, now = begin; now - begin < TimeUnit.SECONDS.toNanos(3L * seconds); number++) {
+            long sent = now;
+            socket.send(proposer, number, bytes);
+            for (int votes = 0, missing = whole ? bytes : 0; votes < QUORUM || missing > 0;) {
+                Part part = socket.receive();
+                if (part.number() == number) {
+                    votes += part.isLast() ? 1 : 0;
+                    missing -= part.bytes();
+                }
             }
             now = System.nanoTime();
-            if (now - begin > TimeUnit.SECONDS.toNanos(seconds)) {
+            if (now - begin > TimeUnit.SECONDS.toNanos(2L * seconds)) {
                 micros.recordValue((now - sent) / 1_000);
             }
         }
-        return micros.getValueAtPercentile(50);
+        return micros;
     }
 
-    private static void forward(List<String> ports) throws IOException {
-        List<InetSocketAddress> acceptors = ports.stream().map(LatencyFloor::loopback).toList();
-        try (DatagramChannel channel = announced()) {
-            ByteBuffer datagram = ByteBuffer.allocateDirect(DATAGRAM_BYTES);
-            while (true) {
-                datagram.clear();
-                channel.receive(datagram);
-                for (InetSocketAddress acceptor : acceptors) {
-                    channel.send(datagram.rewind(), acceptor);
-                }
-            }
-        }
-    }
-
-    private static void answer(Path directory, boolean syncs) throws IOException {
-        try (FileChannel file = FileChannel.open(directory.resolve("blocks"), StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE); DatagramChannel channel = open()) {
-            ByteBuffer block = ByteBuffer.allocateDirect(BLOCK_BYTES);
-            for (int i = 0; i < BLOCKS; i++) {
-                file.write(block.rewind(), (long) i * BLOCK_BYTES);
-            }
-            file.force(true);
-            announce(channel);
-            ByteBuffer datagram = ByteBuffer.allocateDirect(DATAGRAM_BYTES);
-            for (int next = 0;; next = (next + 1) % BLOCKS) {
-                datagram.clear();
-                channel.receive(datagram);
-                if (syncs) {
-                    file.write(block.rewind(), (long) next * BLOCK_BYTES);
-                    file.force(false);
-                }
-                channel.send(datagram.rewind(), loopback(datagram.getInt(Long.BYTES)));
-            }
-        }
-    }
-
-    private static DatagramChannel announced() throws IOException {
-        DatagramChannel channel = open();
-        announce(channel);
-        return channel;
-    }
-
-    private static DatagramChannel open() throws IOException {
-        return DatagramChannel.open().bind(loopback(0));
-    }
-
-    /** Says which port it has, and from then on ends with the process that started this one. */
-    private static void announce(DatagramChannel channel) throws IOException {
+    /** Says which port it has, and ends with the process that started this one. */
+    private void serve(String role, List<Integer> numbers) throws Exception {
         ProcessHandle.current().parent().ifPresent(parent -> {
             var _ = parent.onExit().thenRun(() -> Runtime.getRuntime().halt(0));
         });
-        System.out.println(((InetSocketAddress) channel.getLocalAddress()).getPort());
+        try (FloorSocket socket = new FloorSocket(whole); FileChannel file = FileChannel.open(
+                Files.createTempFile(directory, role, ""), StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE)) {
+            for (int at = 0; syncs && at < FILE_BYTES; at += BLOCK_BYTES) {
+                file.write(ByteBuffer.allocate(BLOCK_BYTES), at);
+            }
+            file.force(true);
+            System.out.println(socket.port());
+            switch (role) {
+                case "proposer" -> forward(socket, numbers);
+                case "acceptor" -> answer(socket, file, numbers.get(0), numbers.get(1), numbers.get(2));
+                default -> learn(socket, file);
+            }
+        }
     }
 
-    private static InetSocketAddress loopback(String port) {
-        return loopback(Integer.parseInt(port));
+    private static Part awaitValues(FloorSocket socket) throws Exception {
+        Part part = socket.receive();
+        while (!part.isLast() || part.bytes() == 0) {
+            part = socket.receive();
+        }
+        return part;
     }
 
-    private static InetSocketAddress loopback(int port) {
-        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    private void forward(FloorSocket socket, List<Integer> acceptors) throws Exception {
+        while (true) {
+            long number = awaitValues(socket).number();
+            for (int acceptor : acceptors) {
+                socket.send(acceptor, number, bytes);
+            }
+        }
+    }
+
+    private void answer(FloorSocket socket, FileChannel file, int id, int client, int learner) throws Exception {
+        ByteBuffer blocks = ByteBuffer.allocateDirect(Math.ceilDiv(bytes, BLOCK_BYTES) * BLOCK_BYTES);
+        while (true) {
+            Part part = awaitValues(socket);
+            store(file, blocks);
+            socket.send(client, part.number(), whole && id == 0 ? bytes : 0);
+            if (whole) {
+                socket.send(learner, part.number(), id == 1 ? bytes : 0);
+                socket.send(part.sourcePort(), part.number(), 0);
+            }
+        }
+    }
+
+    private void learn(FloorSocket socket, FileChannel file) throws Exception {
+        ByteBuffer blocks = ByteBuffer.allocateDirect(LEARNER_SYNC_BYTES);
+        while (true) {
+            for (int received = 0; received < LEARNER_SYNC_BYTES;) {
+                received += socket.receive().bytes();
+            }
+            store(file, blocks);
+        }
+    }
+
+    private void store(FileChannel file, ByteBuffer blocks) throws IOException {
+        if (syncs) {
+            if (file.position() + blocks.capacity() > FILE_BYTES) {
+                file.position(0);
+            }
+            file.write(blocks.rewind());
+            file.force(false);
+        }
     }
 }

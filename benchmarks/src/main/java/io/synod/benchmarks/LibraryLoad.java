@@ -59,10 +59,15 @@ public final class LibraryLoad {
         CompletableFuture<?> begin();
     }
 
+    /** One chain of calls in so many is timed: a clock and a histogram cost as much as an append, and synod bench times whole blocks. */
+    private static final int TIMED_EVERY = 50;
+
     private final ConcurrentHistogram micros = new ConcurrentHistogram(3);
     private final LongAdder calls = new LongAdder();
     private final long beginNanos;
     private final long endNanos;
+    /** When a chain that is timed last read the clock. */
+    private volatile long lastNanos = System.nanoTime();
 
     private LibraryLoad(long warmupSeconds, long seconds) {
         beginNanos = System.nanoTime() + warmupSeconds * 1_000_000_000;
@@ -120,23 +125,28 @@ public final class LibraryLoad {
         // One outcome begins them all, so that they go out together from the first on.
         var _ = call.begin().whenComplete((_, _) -> {
             for (int i = 0; i < outstanding; i++) {
-                next(call, ended);
+                next(call, ended, i % TIMED_EVERY == 0);
             }
         });
         ended.await();
     }
 
-    private void next(AsyncCall call, CountDownLatch ended) {
-        long begunNanos = System.nanoTime();
+    private void next(AsyncCall call, CountDownLatch ended, boolean timed) {
+        if (timed) {
+            lastNanos = System.nanoTime();
+        }
+        long begunNanos = lastNanos;
         if (begunNanos - endNanos >= 0) {
             ended.countDown();
             return;
         }
         var _ = call.begin().whenComplete((_, failure) -> {
-            if (failure == null) {
+            if (failure == null && timed) {
                 note(begunNanos);
+            } else if (failure == null && begunNanos - beginNanos >= 0 && lastNanos - endNanos < 0) {
+                calls.increment();
             }
-            next(call, ended);
+            next(call, ended, timed);
         });
     }
 

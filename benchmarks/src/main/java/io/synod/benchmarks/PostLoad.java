@@ -18,19 +18,22 @@ import org.HdrHistogram.ConcurrentHistogram;
  * and p50 in microseconds.
  *
  * <pre>
- *   PostLoad http://127.0.0.1:8900 CONNECTIONS WARMUP-SECONDS SECONDS
+ *   PostLoad http://127.0.0.1:8900 CONNECTIONS WARMUP-SECONDS SECONDS [OPTIONS]
  * </pre>
+ *
+ * With the method {@code OPTIONS} nothing is submitted, which shows what HTTP alone costs.
  */
 public final class PostLoad {
 
     private static final int VALUE_BYTES = 64;
     private static final String LENGTH = "content-length:";
-    private static final String CREATED = "HTTP/1.1 201";
+    private static final String SUCCESS = "HTTP/1.1 20";
 
     private PostLoad() {}
 
     public static void main(String[] arguments) throws Exception {
         URI service = URI.create(arguments[0]);
+        String method = arguments.length > 4 ? arguments[4] : "POST";
         int connections = Integer.parseInt(arguments[1]);
         long beginNanos = System.nanoTime() + Long.parseLong(arguments[2]) * 1_000_000_000;
         long seconds = Long.parseLong(arguments[3]);
@@ -43,7 +46,8 @@ public final class PostLoad {
                 try (Socket socket = new Socket(service.getHost(), service.getPort())) {
                     socket.setTcpNoDelay(true);
                     byte[] request =
-                            ("POST /api/values HTTP/1.1\r\nHost: " + service.getAuthority() + "\r\nContent-Length: "
+                            (method + " /api/values HTTP/1.1\r\nHost: " + service.getAuthority()
+                                    + "\r\nContent-Length: "
                                     + VALUE_BYTES + "\r\n\r\n" + "v".repeat(VALUE_BYTES))
                                     .getBytes(StandardCharsets.US_ASCII);
                     OutputStream out = socket.getOutputStream();
@@ -51,7 +55,7 @@ public final class PostLoad {
                     while (System.nanoTime() - endNanos < 0) {
                         long begunNanos = System.nanoTime();
                         out.write(request);
-                        readCreated(in);
+                        readAnswer(in);
                         long now = System.nanoTime();
                         if (begunNanos - beginNanos >= 0 && now - endNanos < 0) {
                             values.increment();
@@ -69,7 +73,7 @@ public final class PostLoad {
         System.out.printf("%d %d%n", values.sum() / seconds, micros.getValueAtPercentile(50));
     }
 
-    private static void readCreated(InputStream in) throws IOException {
+    private static void readAnswer(InputStream in) throws IOException {
         String status = line(in);
         int length = 0;
         for (String header = line(in); !header.isEmpty(); header = line(in)) {
@@ -78,7 +82,7 @@ public final class PostLoad {
             }
         }
         byte[] body = in.readNBytes(length);
-        if (!status.startsWith(CREATED)) {
+        if (!status.startsWith(SUCCESS)) {
             throw new IOException(status + " " + new String(body, StandardCharsets.UTF_8));
         }
     }
