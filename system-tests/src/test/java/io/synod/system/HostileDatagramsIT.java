@@ -27,6 +27,7 @@ class HostileDatagramsIT {
     private static final int CHUNK = 500;
     private static final String DROPPED = "dropped by the system";
     private static final int OF_A_KIND = 4_000;
+    private static final int UNSEEN_ONE_IN = 500;
     private static final long SEED = 7;
     private static final Duration FLOOD = Duration.ofSeconds(Integer.getInteger("synod.flood.seconds", 30));
     private static final Duration SOON = Duration.ofSeconds(20);
@@ -147,8 +148,10 @@ class HostileDatagramsIT {
                 assertThat(flood.join()).as("answers to the hostile socket").isZero();
                 feed.end().requireOk();
 
+                // What reaches a lane between its bind and its connect, the JDK throws away unseen.
+                long countable = hostile.sent() - hostile.sent() / UNSEEN_ONE_IN;
                 Await.until("all is counted", SOON, () -> difference(before, cluster).values().stream()
-                        .mapToLong(Long::longValue).sum() >= hostile.sent(),
+                        .mapToLong(Long::longValue).sum() >= countable,
                         () -> hostile.sent() + " sent, " + difference(before, cluster));
                 Map<String, Long> counted = difference(before, cluster);
                 long lost = counted.getOrDefault(DROPPED, 0L);
