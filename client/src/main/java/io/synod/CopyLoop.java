@@ -93,12 +93,14 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
             while (!closed) {
                 try (LogFeed open = begin()) {
                     feed = open;
-                    while (!closed) {
+                    while (!closed && !(open.isLacking() && hasNewerSnapshot())) {
                         open.read(WAIT_NANOS, this);
                     }
                 } catch (LogGoneException e) {
                     // Too far behind: a newer snapshot has what is gone.
-                    requireNewerSnapshot(e);
+                    if (!hasNewerSnapshot()) {
+                        throw e;
+                    }
                 }
             }
             stop(new SynodException("it was closed"));
@@ -109,15 +111,9 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
         }
     }
 
-    private void requireNewerSnapshot(LogGoneException gone) throws InterruptedException {
-        try {
-            SnapshotStore.Snapshot newest = snapshots.newest();
-            if (newest == null || newest.instance() <= progress.applied()) {
-                throw gone;
-            }
-        } catch (IOException e) {
-            throw gone;
-        }
+    private boolean hasNewerSnapshot() throws InterruptedException {
+        SnapshotStore.Newest newest = snapshots.askNewest();
+        return newest != null && newest.instance() > progress.applied();
     }
 
     private void stop(RuntimeException why) {
@@ -153,19 +149,16 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
         while (true) {
             try {
                 SnapshotStore.Snapshot newest = snapshots.newest();
+                if (feed != null && (newest == null || newest.instance() <= progress.applied())) {
+                    // Commands have run here: with anything older they would run again.
+                    throw new IOException("the learner that has the newest snapshot does not answer");
+                }
                 if (newest == null) {
                     schedule.requireFirst();
-                    return LogFeed.at(learners, local, "earliest");
+                    // Not the earliest, which is later at a learner that has dropped the beginning.
+                    return LogFeed.at(learners, local, "1");
                 }
-                lock.writeLock().lock();
-                try {
-                    copy.restore(newest.state());
-                } catch (IllegalArgumentException e) {
-                    throw new SynodException("the snapshot at instance " + newest.instance() + " does not fit: "
-                            + e.getMessage(), e);
-                } finally {
-                    lock.writeLock().unlock();
-                }
+                restore(newest);
                 restored = newest.instance();
                 failCalls(missed(), call -> call.isWithin(newest.instance()));
                 schedule.restored(newest.instance());
@@ -177,6 +170,24 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
                 }
                 TimeUnit.MILLISECONDS.sleep(200);
             }
+        }
+    }
+
+    private void restore(SnapshotStore.Snapshot snapshot) {
+        if (snapshot.isOfNewObject()) {
+            if (feed != null) {
+                throw new SynodException("it was declared new at instance " + snapshot.instance());
+            }
+            return;
+        }
+        lock.writeLock().lock();
+        try {
+            copy.restore(snapshot.state());
+        } catch (IllegalArgumentException e) {
+            throw new SynodException(
+                    "the snapshot at instance " + snapshot.instance() + " does not fit: " + e.getMessage(), e);
+        } finally {
+            lock.writeLock().unlock();
         }
     }
 

@@ -2,8 +2,11 @@ package io.synod;
 
 import io.synod.learner.Run;
 import io.synod.protocol.LogId;
+import io.synod.udp.PeerAddress;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,8 @@ final class LogFeed implements AutoCloseable {
     private static final long RETRY_MILLIS_MIN = 10;
     private static final long RETRY_MILLIS_MAX = 1_000;
     private static final int INSTANCES_A_READ = 256;
+    /** How long a learner may be away that alone may have what follows: longer than its restart takes. */
+    private static final long LACKING_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
     private static final long JOIN_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long JOIN_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
@@ -41,7 +46,10 @@ final class LogFeed implements AutoCloseable {
     private long instance;
     private int index;
     private int learner;
-    private int gone;
+    /** The learners that lack what follows, since when, and what the last of them said. */
+    private final Set<PeerAddress> lacking = new HashSet<>();
+    private long lackingNanos;
+    private String lack = "";
     private long retryMillis = RETRY_MILLIS_MIN;
     /** Whether a learner had sent all that there was. */
     private boolean isCurrent;
@@ -64,7 +72,7 @@ final class LogFeed implements AutoCloseable {
                 position.instance() + ":" + position.index());
     }
 
-    /** @param from {@code earliest} or {@code latest} */
+    /** @param from {@code earliest}, {@code latest} or an instance */
     static LogFeed at(Learners learners, @Nullable LocalLog local, String from) {
         return new LogFeed(learners, local, LogId.UNKNOWN, from);
     }
@@ -78,17 +86,23 @@ final class LogFeed implements AutoCloseable {
         return log;
     }
 
+    /** Whether a learner lacks what follows, and no other has given it yet. */
+    boolean isLacking() {
+        return !lacking.isEmpty();
+    }
+
     /**
      * Gives what has come, as far as it came together.
      *
      * @param nanos how long to wait for something
      * @return whether there was something
-     * @throws LogGoneException if no learner has what follows
+     * @throws LogGoneException if no learner has what follows, of those that answer within a minute
      */
     boolean read(long nanos, Consumer consumer) throws InterruptedException {
         LocalReader near = local == null ? null : joined(local);
         if (near != null && local != null) {
             disconnect();
+            lacking.clear();
             return read(local, near, nanos, consumer);
         }
         LearnerConnection open = connection;
@@ -100,7 +114,9 @@ final class LogFeed implements AutoCloseable {
         }
         Object next = open.take(nanos);
         if (next instanceof ByteBuffer frame) {
-            gone = 0;
+            if (frame.get(frame.position()) == VALUES) {
+                lacking.clear();
+            }
             retryMillis = RETRY_MILLIS_MIN;
             return give(frame, consumer);
         }
@@ -208,11 +224,20 @@ final class LogFeed implements AutoCloseable {
         switch (end.code()) {
             case 400, 401, 403, 404 -> throw new SynodException("the learner refuses to be read: " + end.reason());
             case OTHER_LOG, HTTP_OTHER_LOG, GONE -> {
-                if (++gone >= learners.count()) {
-                    throw new LogGoneException("no learner has the log from " + from() + " on: " + end.reason());
+                if (lacking.isEmpty()) {
+                    lackingNanos = System.nanoTime();
+                }
+                lacking.add(learners.address(learner));
+                lack = end.reason();
+                if (lacking.containsAll(learners.addresses())) {
+                    throw new LogGoneException("no learner has the log from " + from() + " on: " + lack);
                 }
             }
-            default -> {}
+            default -> {
+                if (isLacking() && System.nanoTime() - lackingNanos > LACKING_NANOS_MAX) {
+                    throw new LogGoneException("no learner that answers has the log from " + from() + " on: " + lack);
+                }
+            }
         }
         learner++;
     }

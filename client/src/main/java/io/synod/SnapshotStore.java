@@ -25,6 +25,8 @@ final class SnapshotStore {
     private static final int UNAUTHORIZED = 401;
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
+    private static final String NEW_OBJECT = "synod-new-object";
+    private static final Pattern INSTANCE = Pattern.compile("\"instance\"\\s*:\\s*(\\d{1,18})");
     private static final Pattern FIRST = Pattern.compile("\"firstInstance\"\\s*:\\s*(\\d{1,18})");
 
     /**
@@ -33,7 +35,14 @@ final class SnapshotStore {
      * @param log the log
      * @param instance everything up to this instance is in it
      */
-    record Snapshot(LogId log, long instance, byte[] state) {}
+    record Snapshot(LogId log, long instance, byte[] state) {
+
+        /** Whether an operator stored it to say that the machine had no commands before. */
+        boolean isOfNewObject() {
+            return state.length <= NEW_OBJECT.length() + "\r\n".length()
+                    && new String(state, StandardCharsets.UTF_8).strip().equals(NEW_OBJECT);
+        }
+    }
 
     /** What a learner says of the newest snapshot. */
     private sealed interface Answer {
@@ -54,17 +63,20 @@ final class SnapshotStore {
         this.name = name;
     }
 
-    private HttpRequest.Builder request(PeerAddress learner, String path) throws IOException {
-        URI uri = URI.create(learners.calls().scheme() + "://" + learner + "/api/checkpoints" + path + "?name="
+    private URI uri(PeerAddress learner, String path) {
+        return URI.create(learners.calls().scheme() + "://" + learner + "/api/checkpoints" + path + "?name="
                 + URLEncoder.encode(name, StandardCharsets.UTF_8));
-        return learners.calls().authorize(HttpRequest.newBuilder(uri).timeout(ANSWER_MAX));
+    }
+
+    private HttpRequest.Builder request(PeerAddress learner, String path) throws IOException {
+        return learners.calls().authorize(HttpRequest.newBuilder(uri(learner, path)).timeout(ANSWER_MAX));
     }
 
     /**
      * Returns the newest snapshot that any learner has; null if there is none, and the log alone makes the state.
      *
      * @throws IOException if a learner that may have one does not answer
-     * @throws SynodException if there is none, and the log does not begin at its beginning any more
+     * @throws LogGoneException if there is none, and the log does not begin at its beginning any more
      */
     @Nullable
     Snapshot newest() throws IOException, InterruptedException {
@@ -88,10 +100,19 @@ final class SnapshotStore {
         if (silent != null) {
             throw new IOException("whether there is a snapshot of '" + name + "' is not known: " + silent);
         }
-        throw new SynodException(
+        throw new LogGoneException(
                 "the beginning of the log is not retained any more, and there is no snapshot of '" + name
                         + (kept ? "'" : "', since learners keep none (paxos.learner.storage=memory)")
-                        + ": its state cannot be made again");
+                        + ": its state cannot be made again" + (kept ? howToDeclareNew() : ""));
+    }
+
+    /** Only a person can tell an object that is new from one whose snapshots were lost. */
+    private String howToDeclareNew() throws IOException, InterruptedException {
+        PeerAddress learner = learners.address(0);
+        byte[] position = learners.calls().call(learner, "/api/position", null, ANSWER_MAX).body();
+        Matcher instance = INSTANCE.matcher(new String(position, StandardCharsets.UTF_8));
+        return ". If it is new, say so once: echo " + NEW_OBJECT + " | curl -fsS -T - '"
+                + uri(learner, "/" + (instance.find() ? instance.group(1) : "LAST-INSTANCE")) + "'";
     }
 
     /**
