@@ -19,6 +19,10 @@
       <artifactId>synod-service-base</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

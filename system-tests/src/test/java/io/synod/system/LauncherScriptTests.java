@@ -60,7 +60,7 @@ class LauncherScriptTests {
         Files.createDirectory(root.resolve("docs"));
         Files.copy(Path.of("..", "docs", "commands.md"), root.resolve("docs/commands.md"));
         Files.writeString(root.resolve("pom.xml"), "<artifactId>synod-parent</artifactId>\n<version>1</version>\n");
-        for (String module : (MODULES + " common service-base storage cli").split(" ")) {
+        for (String module : (MODULES + " common client service-base storage cli").split(" ")) {
             Files.createDirectories(root.resolve(module).resolve("src/main"));
             write(root.resolve(module).resolve("pom.xml"), "", false);
         }

@@ -34,6 +34,6 @@ class TortureIT {
         Synod.Result result = new Synod(directory)
                 .run(RUN_MAX, "torture", "--minutes", MINUTES, "--seed", String.valueOf(seed));
         assertThat(result.exit()).as("seed %s: %s%s", seed, result.out(), result.err()).isZero();
-        assertThat(result.out()).contains("seed " + seed + ": nothing went wrong");
+        assertThat(result.out()).contains("seed " + seed + ": nothing went wrong").containsPattern("lock +[1-9]");
     }
 }

@@ -82,6 +82,11 @@ public final class OwnCluster implements AutoCloseable {
         return ClusterFile.read(data.planFile());
     }
 
+    /** The file by which applications connect. */
+    public Path clusterFile() {
+        return data.planFile();
+    }
+
     /** Returns all its processes. */
     public List<ServiceName> services() {
         return plan.services();

@@ -85,6 +85,11 @@ public final class History {
         counts.merge(Outcome.NONE, 1, Integer::sum);
     }
 
+    /** A value may be in the log, once, though nobody told when it was sent. May be said again. */
+    public synchronized void allow(String value) {
+        values.computeIfAbsent(value, _ -> new Value(NO_STREAM, 0, Place.BEFORE_ALL));
+    }
+
     /** A client was told that a value is delivered, and where; an index below 0 is one that it was not told. */
     public synchronized void acknowledged(String value, long instance, int index) {
         Value known = end(value, Outcome.ACKNOWLEDGED);

@@ -21,6 +21,8 @@ final class Recording implements AutoCloseable {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final String EARLIEST = "earliest";
+    /** How the commands begin that the library submits for locks, in Base64. */
+    private static final String COMMAND_MARK = "sx6XXAjk";
     private static final int PAGE_VALUES_MAX = 2_000;
     private static final int LONG_POLL_MILLIS = 1_000;
     private static final Duration ANSWER_MAX = Duration.ofSeconds(6);
@@ -138,8 +140,11 @@ final class Recording implements AutoCloseable {
             skips = false;
         }
         for (JsonNode value : values) {
-            current.delivered(value.path("instance").asLong(), value.path("index").asInt(),
-                    Payload.idOf(value.path("value").asString()));
+            String id = Payload.idOf(value.path("value").asString());
+            if (id.startsWith(COMMAND_MARK)) {
+                history.allow(id);
+            }
+            current.delivered(value.path("instance").asLong(), value.path("index").asInt(), id);
         }
         position = page.path("next").asString();
         JsonNode stopped = page.path("stopped");

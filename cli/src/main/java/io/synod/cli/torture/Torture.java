@@ -31,6 +31,7 @@ final class Torture {
     /** Longer than a client's deadline, within which every value gets its outcome. */
     private static final long OUTCOMES_MILLIS_MAX = 20_000;
     private static final long LEVEL_MILLIS_MAX = 60_000;
+    private static final long ATTEMPTS_OF_A_SHORT_LIFE = 100;
 
     /** A moment at which a fault begins or ends. */
     private record Turn(long millis, Fault fault, boolean begins) {}
@@ -43,6 +44,7 @@ final class Torture {
     private final @Nullable SoakLog soak;
     private final History history = new History();
     private final Findings findings = new Findings();
+    private final LockHistory locks = new LockHistory(findings);
     private final DeliveryStats deliveries = new DeliveryStats();
     private final List<Recording> recordings = new ArrayList<>();
     /** Of learners that are members for a time. */
@@ -79,13 +81,14 @@ final class Torture {
         }
         int clientService = cluster.httpPort(new ServiceName(NodeType.CLIENT, 0));
         try (Clients clients = new Clients(cluster.file(), clientService, history, deliveries)) {
-            harm(clients);
-            nemesis.close();
-            line("all faults are over");
-            await(CHANGES_MILLIS_MAX, this::areMembersBack,
-                    () -> "members do not change: " + nemesis.unfinishedChanges());
-            await(HEAL_MILLIS_MAX, this::isHealed,
-                    () -> "the cluster does not heal: " + String.join("; ", cluster.complaints()));
+            try (LockContender lasting = new LockContender(cluster.clusterFile(), locks, Long.MAX_VALUE);
+                    LockContender restarted =
+                            new LockContender(cluster.clusterFile(), locks, ATTEMPTS_OF_A_SHORT_LIFE)) {
+                harm(clients);
+                heal();
+                awaitLock(lasting);
+                awaitLock(restarted);
+            }
             clients.end();
             await(OUTCOMES_MILLIS_MAX, () -> history.openCount() == 0,
                     () -> history.openCount() + " values have no outcome");
@@ -96,6 +99,25 @@ final class Torture {
         readAgain();
         findings.safety(history.violations(findings.isEmpty()));
         return findings;
+    }
+
+    private void heal() throws InterruptedException {
+        nemesis.close();
+        line("all faults are over");
+        await(CHANGES_MILLIS_MAX, this::areMembersBack, () -> "members do not change: " + nemesis.unfinishedChanges());
+        await(HEAL_MILLIS_MAX, this::isHealed,
+                () -> "the cluster does not heal: " + String.join("; ", cluster.complaints()));
+    }
+
+    /** It gets the lock once more, unless wiped learners have lost what its copy needs, and it is told so (rule S12). */
+    private void awaitLock(LockContender contender) throws InterruptedException {
+        long highest = locks.highest();
+        boolean mayLack = cluster.services().stream().anyMatch(nemesis::hasForgotten);
+        await(LEVEL_MILLIS_MAX, () -> contender.lastNumber() > highest || (mayLack && contender.lacksLog()),
+                () -> "a contender does not get the lock: " + contender.state());
+        if (findings.isEmpty() && contender.lastNumber() <= highest) {
+            line("a contender is left without the lock: " + contender.state());
+        }
     }
 
     private boolean areMembersBack() {
@@ -255,6 +277,8 @@ final class Torture {
                 String.format(Locale.ROOT, "           %,10d    refused", history.refusedCount()),
                 String.format(Locale.ROOT, "           %,10d    unknown", history.unknownCount()),
                 String.format(Locale.ROOT, "delivered  %,10d    each once, at the same place at every learner",
-                        history.deliveredCount()));
+                        history.deliveredCount()),
+                String.format(Locale.ROOT, "lock       %,10d    holders, one at a time, with rising fencing numbers",
+                        locks.holders()));
     }
 }

@@ -27,6 +27,17 @@ class HistoryTests {
     }
 
     @Test
+    void aValueThatIsAllowedNeedsNoOutcomeAndMayComeOnce() {
+        history.allow("a");
+        both(1, 0, "a");
+        assertThat(history.violations(true)).isEmpty();
+        assertThat(history.openCount()).isZero();
+        history.allow("a");
+        both(2, 0, "a");
+        requireOneViolation("delivered twice");
+    }
+
+    @Test
     void aHistoryInWhichAllAgreesHasNoViolations() {
         submit("a", "b", "c", "d", "e");
         history.acknowledged("a", 2, 0);
