@@ -166,7 +166,7 @@ public final class LocalCopy<T> {
                     + " does not have: this copy is older, or the method was renamed (@Command(\"" + name
                     + "\") keeps the name)");
         }
-        if (called.signature() != signature) {
+        if (!called.has(signature)) {
             throw new IllegalStateException("the log has the command '" + name
                     + "' with other parameters than this copy's " + called.signatureText());
         }

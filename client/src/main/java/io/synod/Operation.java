@@ -23,6 +23,7 @@ final class Operation {
     private final List<StateCodec> parameters = new ArrayList<>();
     private final @Nullable StateCodec result;
     private final int signature;
+    private final int formerSignature;
 
     private Operation(Method method, boolean command, String name, StateCodecs codecs) {
         this.method = method;
@@ -35,10 +36,16 @@ final class Operation {
         }
         result = method.getReturnType() == void.class ? null
                 : codecs.of(method.getGenericReturnType(), where + ", result");
-        CRC32C crc = new CRC32C();
-        crc.update(signatureText().getBytes(StandardCharsets.UTF_8));
-        signature = (int) crc.getValue();
+        signature = checksum(signatureText());
+        StateCodecs former = StateCodecs.ofFormat1();
+        formerSignature = checksum(name + Arrays.stream(types).map(type -> former.of(type, where)).toList());
         method.setAccessible(true);
+    }
+
+    private static int checksum(String text) {
+        CRC32C crc = new CRC32C();
+        crc.update(text.getBytes(StandardCharsets.UTF_8));
+        return (int) crc.getValue();
     }
 
     /**
@@ -73,6 +80,11 @@ final class Operation {
         return signature;
     }
 
+    /** Whether a signature in the log is this one's, in any format. */
+    boolean has(int stored) {
+        return stored == signature || stored == formerSignature;
+    }
+
     String signatureText() {
         return name + parameters;
     }
@@ -81,6 +93,7 @@ final class Operation {
         for (int i = 0; i < parameters.size(); i++) {
             parameters.get(i).write(arguments[i], out);
         }
+        out.end();
     }
 
     @Nullable
@@ -89,6 +102,7 @@ final class Operation {
         for (int i = 0; i < arguments.length; i++) {
             arguments[i] = parameters.get(i).read(in, null);
         }
+        in.end();
         return arguments;
     }
 

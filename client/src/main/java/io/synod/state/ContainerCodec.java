@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Collections and maps. One that is there already is filled again, so that it keeps its kind and its comparator. */
 final class ContainerCodec extends StateCodec {
 
+    private static final int ORDERED = 1;
     private static final Map<Class<?>, Class<?>> USUAL = Map.ofEntries(
             Map.entry(Collection.class, ArrayList.class),
             Map.entry(SequencedCollection.class, ArrayList.class),
@@ -56,7 +58,7 @@ final class ContainerCodec extends StateCodec {
             return;
         }
         boolean ordered = isOrdered(value);
-        out.writeByte(ordered ? 1 : 0);
+        out.writeByte(ordered ? ORDERED | out.noteSorting(value) : 0);
         out.enter();
         if (value instanceof Map<?, ?> map) {
             out.writeNumber(map.size());
@@ -105,7 +107,9 @@ final class ContainerCodec extends StateCodec {
         if (!in.readPresence()) {
             return null;
         }
-        boolean ordered = in.readByte() != 0;
+        int order = in.readByte();
+        boolean ordered = order != 0;
+        Object given = order > ORDERED ? sorted(order - ORDERED, existing, in) : existing;
         int count = in.readCount();
         List<@Nullable Object[]> read = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -115,7 +119,7 @@ final class ContainerCodec extends StateCodec {
             }
             read.add(element);
         }
-        Object container = existing == null || isFixed(existing) ? make(ordered, count) : existing;
+        Object container = given == null || isFixed(given) ? make(ordered, count) : given;
         if (!ordered) {
             in.order(read);
             List<@Nullable Object[]> former = new ArrayList<>();
@@ -126,6 +130,19 @@ final class ContainerCodec extends StateCodec {
             fill(container, former);
         }
         return fill(container, read);
+    }
+
+    private Object sorted(int sorting, @Nullable Object existing, StateReader in) {
+        boolean isOwn = (sorting & Sorting.OWN) != 0;
+        Comparator<?> own = isOwn ? in.nextComparator() : null;
+        if (own == null && existing != null && Sorting.of(existing) == sorting) {
+            return isFixed(existing) ? Sorting.make(type, sorting, Sorting.comparator(existing)) : existing;
+        }
+        if (isOwn && own == null) {
+            throw new IllegalArgumentException("the comparator of a " + this + " cannot be restored: sort in natural or"
+                    + " reverse order, or make it in a constructor without arguments");
+        }
+        return Sorting.make(type, sorting, own);
     }
 
     private static boolean isFixed(Object container) {

@@ -16,6 +16,7 @@ final class RecordCodec extends StateCodec {
     private final List<Method> accessors = new ArrayList<>();
     private final List<StateCodec> codecs = new ArrayList<>();
     private final Constructor<?> constructor;
+    private int layout;
     private boolean asked;
 
     /** The parts are added by {@link #resolve}, since a record may have one of its own type. */
@@ -40,16 +41,19 @@ final class RecordCodec extends StateCodec {
     void resolve(Shape shape, StateCodecs known) {
         Map<java.lang.reflect.TypeVariable<?>, Shape> variables = shape.variables();
         for (RecordComponent component : type.getRecordComponents()) {
-            codecs.add(known.of(Shape.of(component.getGenericType(), variables),
-                    type.getSimpleName() + "." + component.getName()));
+            Shape part = Shape.of(component.getGenericType(), variables);
+            codecs.add(known.of(part, type.getSimpleName() + "." + component.getName()));
+            layout = part.addTo(layout, component.getName());
         }
     }
 
     @Override
     public void write(@Nullable Object value, StateWriter out) {
-        if (!out.writePresence(value) || value == null) {
+        if (value == null) {
+            out.writeByte(0);
             return;
         }
+        out.writeHead(layout);
         out.enter();
         for (int i = 0; i < accessors.size(); i++) {
             codecs.get(i).write(get(accessors.get(i), value), out);
@@ -69,7 +73,7 @@ final class RecordCodec extends StateCodec {
 
     @Override
     public @Nullable Object read(StateReader in, @Nullable Object existing) {
-        if (!in.readPresence()) {
+        if (in.readHead(layout) == 0) {
             return null;
         }
         @Nullable Object[] parts = new Object[codecs.size()];

@@ -62,6 +62,15 @@ record Shape(Class<?> type, List<Shape> arguments) {
         return bound;
     }
 
+    /** Returns the hash of a layout that has one more part, of this type; the same in every process. */
+    int addTo(int layout, String name) {
+        int sum = (layout + " " + type.getSimpleName() + " " + name).hashCode();
+        for (Shape argument : arguments) {
+            sum = argument.addTo(sum, "");
+        }
+        return sum;
+    }
+
     /** The type argument, which must be there. */
     Shape argument(int index) {
         if (index >= arguments.size()) {

@@ -33,8 +33,11 @@ public abstract class StateCodec {
             return value;
         }
         StateWriter out = new StateWriter();
+        var comparators = out.keepSorting();
         write(value, out);
-        return read(new StateReader(out.toByteArray()), null);
+        StateReader in = new StateReader(out.toByteArray());
+        in.useComparators(comparators);
+        return read(in, null);
     }
 
     @Override

@@ -13,6 +13,18 @@ import org.jspecify.annotations.Nullable;
 public final class StateCodecs {
 
     private final Map<Shape, StateCodec> known = new HashMap<>();
+    private boolean isOfFormat1;
+
+    /** Codecs that describe types as format 1 does, to recognize what was stored in it. The usual ones read both formats. */
+    public static StateCodecs ofFormat1() {
+        StateCodecs codecs = new StateCodecs();
+        codecs.isOfFormat1 = true;
+        return codecs;
+    }
+
+    boolean isOfFormat1() {
+        return isOfFormat1;
+    }
 
     /**
      * Returns the codec of a type.

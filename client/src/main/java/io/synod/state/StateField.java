@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A field that belongs to the state. */
@@ -42,23 +41,24 @@ final class StateField {
         return all;
     }
 
-    /** Returns nothing for a field that can never change: it is what the application made the object with. */
-    static Optional<StateField> of(Field field, Map<TypeVariable<?>, Shape> variables, StateCodecs known) {
+    static StateField of(Field field, Map<TypeVariable<?>, Shape> variables, StateCodecs known) {
         StateCodec codec = known.of(Shape.of(field.getGenericType(), variables), nameOf(field));
-        if (Modifier.isFinal(field.getModifiers()) && codec.isImmutable()) {
-            return Optional.empty();
-        }
         try {
             field.setAccessible(true);
         } catch (InaccessibleObjectException e) {
             throw new IllegalArgumentException(nameOf(field) + " cannot be read: its module does not open its package",
                     e);
         }
-        return Optional.of(new StateField(field, codec));
+        return new StateField(field, codec);
     }
 
     private static String nameOf(Field field) {
         return field.getDeclaringClass().getSimpleName() + "." + field.getName();
+    }
+
+    /** Whether it never changes once its object is made. */
+    boolean isConstant() {
+        return Modifier.isFinal(field.getModifiers()) && codec.isImmutable();
     }
 
     String name() {
@@ -73,7 +73,8 @@ final class StateField {
         }
     }
 
-    private @Nullable Object get(Object owner) {
+    @Nullable
+    Object get(Object owner) {
         try {
             return field.get(owner);
         } catch (IllegalAccessException e) {
@@ -81,11 +82,18 @@ final class StateField {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // a collection that was filled again stays where it is, also in a final field
     void read(Object owner, StateReader in) {
-        Object existing = get(owner);
-        Object value = codec.read(in, existing);
-        if (value != existing) {
+        set(owner, codec.read(in, get(owner)));
+    }
+
+    @Nullable
+    Object read(StateReader in) {
+        return codec.read(in, null);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a collection that was filled again stays where it is, also in a final field
+    void set(Object owner, @Nullable Object value) {
+        if (value != get(owner)) {
             try {
                 field.set(owner, value);
             } catch (IllegalAccessException e) {

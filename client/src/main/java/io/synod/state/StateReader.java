@@ -3,7 +3,9 @@ package io.synod.state;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Queue;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,8 @@ public final class StateReader {
     private final int end;
     private final @Nullable Random order;
     private int at;
+    private long layouts;
+    private @Nullable Queue<Comparator<?>> comparators;
 
     public StateReader(byte[] bytes, int offset, int length) {
         this(bytes, offset, length, null);
@@ -94,6 +98,35 @@ public final class StateReader {
 
     boolean readPresence() {
         return readByte() != 0;
+    }
+
+    /** Reads the byte before a record or an object that has this layout here; 0 if it is null. */
+    int readHead(int layout) {
+        int head = readByte();
+        layouts += (head & StateWriter.COUNTS_IN_LAYOUT) == 0 ? 0 : Integer.toUnsignedLong(layout);
+        return head;
+    }
+
+    /**
+     * Ends a command or a snapshot.
+     *
+     * @throws IllegalArgumentException if it was written of other types than it was read as
+     */
+    public void end() {
+        if (layouts == 0 ? !isAtEnd() : end - at != Long.BYTES || readLong() != layouts) {
+            throw new IllegalArgumentException(
+                    "a record or class in it had other components, or another order of them, than it has here");
+        }
+    }
+
+    /** Takes the comparators that a writer of this process has kept. */
+    void useComparators(Queue<Comparator<?>> kept) {
+        comparators = kept;
+    }
+
+    @Nullable
+    Comparator<?> nextComparator() {
+        return comparators == null ? null : comparators.poll();
     }
 
     /** Brings elements without an order of their own into that of this reader. */

@@ -1,11 +1,19 @@
 package io.synod.state;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /** Writes into an array that grows. Not for several threads. */
 public final class StateWriter {
+
+    /** Bits of the byte before a record or an object. Format 1 has only the first, and takes any bit for it. */
+    static final int PRESENT = 1;
+    static final int COUNTS_IN_LAYOUT = 2;
+    static final int WITH_FINALS = 4;
 
     /** Deeper than this an object graph is taken for one that holds itself. */
     private static final int DEPTH_MAX = 500;
@@ -14,6 +22,9 @@ public final class StateWriter {
     private byte[] bytes = new byte[64];
     private int length;
     private int depth;
+    /** The sum of the layouts of the records and objects that were written. */
+    private long layouts;
+    private @Nullable Queue<Comparator<?>> comparators;
 
     public StateWriter() {
         this(false);
@@ -92,6 +103,45 @@ public final class StateWriter {
     boolean writePresence(@Nullable Object value) {
         writeByte(value == null ? 0 : 1);
         return value != null;
+    }
+
+    /**
+     * Begins a record or an object that is there.
+     *
+     * @param layout a hash of the names and types of its parts
+     */
+    void writeHead(int layout) {
+        writeByte(PRESENT | WITH_FINALS | (canonical ? 0 : COUNTS_IN_LAYOUT));
+        layouts += canonical ? 0 : Integer.toUnsignedLong(layout);
+    }
+
+    /** Ends a command or a snapshot, with what {@link StateReader#end} compares. A reader of format 1 does not get so far. */
+    public void end() {
+        if (layouts != 0) {
+            writeLong(layouts);
+        }
+    }
+
+    /**
+     * From now on containers say how they sort. Not for commands, whose arguments must arrive alike at copies that read format 1.
+     *
+     * @return takes the application's own comparators, in their order
+     */
+    Queue<Comparator<?>> keepSorting() {
+        comparators = new ArrayDeque<>();
+        return comparators;
+    }
+
+    /** Returns the bits of {@link Sorting} that are to be written for a container. */
+    int noteSorting(Object container) {
+        if (comparators == null) {
+            return Sorting.NONE;
+        }
+        int sorting = Sorting.of(container);
+        if ((sorting & Sorting.OWN) != 0) {
+            comparators.add(Sorting.comparator(container));
+        }
+        return sorting;
     }
 
     void enter() {
