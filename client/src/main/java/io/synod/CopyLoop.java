@@ -108,6 +108,9 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
             stop(new SynodException(closed ? "it was closed" : "it was interrupted"));
         } catch (RuntimeException e) {
             stop(e);
+        } catch (Error e) {
+            stop(new SynodException(e.toString(), e));
+            throw e;
         }
     }
 

@@ -4,6 +4,7 @@ import io.synod.protocol.LogId;
 import io.synod.submission.ValueOutcome;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** The log, with values of one type. {@link Synod#log} makes it. Thread-safe. */
@@ -92,8 +93,15 @@ public final class Log<T> {
         return new LogReader<>(LogFeed.at(learners, null, "earliest"), codec);
     }
 
-    /** Reads what is delivered from now on. */
+    /**
+     * Reads what is appended from now on. Waits for acceptors to tell where that is; if too few answer within 15 s, it begins where a learner is
+     * at the first read.
+     */
     public LogReader<T> readNew() {
-        return new LogReader<>(LogFeed.at(learners, null, "latest"), codec);
+        try {
+            return read(appender.positions().ask().join());
+        } catch (CompletionException _) {
+            return new LogReader<>(LogFeed.at(learners, null, "latest"), codec);
+        }
     }
 }

@@ -20,7 +20,7 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
 
     private final LogFeed feed;
     private final Codec<T> codec;
-    private final ArrayDeque<Entry<T>> read = new ArrayDeque<>();
+    private final ArrayDeque<Entry<byte[]>> read = new ArrayDeque<>();
     private volatile boolean closed;
 
     LogReader(LogFeed feed, Codec<T> codec) {
@@ -29,7 +29,7 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
     }
 
     /**
-     * Returns the next entry.
+     * Returns the next entry. What the codec throws is thrown here, and the next call returns the entry after that one.
      *
      * @param wait how long to wait for it
      * @return null if there is none in time, or the reader was closed
@@ -43,14 +43,15 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
             if (left <= 0 && !wait.isZero()) {
                 return null;
             }
-            if (!feed.read(Math.clamp(left, 0, WAIT_NANOS), new Decoder()) && wait.isZero()) {
+            if (!feed.read(Math.clamp(left, 0, WAIT_NANOS), new Collector()) && wait.isZero()) {
                 return null;
             }
         }
-        return closed ? null : read.pollFirst();
+        Entry<byte[]> next = closed ? null : read.pollFirst();
+        return next == null ? null : new Entry<>(next.position(), codec.decode(next.value()));
     }
 
-    private final class Decoder implements LogFeed.Consumer {
+    private final class Collector implements LogFeed.Consumer {
 
         @Override
         public void value(long instance, int index, ByteBuffer value) {
@@ -60,7 +61,7 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
             byte[] bytes = new byte[value.remaining()];
             value.get(bytes);
             LogId log = feed.log();
-            read.addLast(new Entry<>(Position.of(log, instance, index), codec.decode(bytes)));
+            read.addLast(new Entry<>(Position.of(log, instance, index), bytes));
         }
 
         @Override

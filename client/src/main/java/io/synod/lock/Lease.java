@@ -2,18 +2,28 @@ package io.synod.lock;
 
 import io.synod.SynodException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongFunction;
 
 /** A lock that this process holds, from {@link Locks#acquire}. Closing it lets the next one have it. Thread-safe. */
 public final class Lease implements AutoCloseable {
 
     /** So much earlier than others does the holder take a lease for over, since clocks do not run alike. */
     private static final double MARGIN = 0.1;
+    /** A lease that is shorter than a round trip can never be confirmed in time. */
+    private static final int CONFIRMATIONS_MAX = 3;
 
     private final Locks locks;
     private final String key;
     private final long fencingNumber;
     private final boolean renewed;
+    /** Held while a renewal is sent, so that the log has them in the order of this process. */
+    private final ReentrantLock sending = new ReentrantLock();
+    /** Counts renewals by hand, each of which outdates those before it. */
+    private final AtomicLong term = new AtomicLong();
     private volatile long leaseMillis;
     private volatile long endNanos;
     private volatile long renewalNanos;
@@ -31,7 +41,11 @@ public final class Lease implements AutoCloseable {
     private void extend(long sentNanos, long millis) {
         leaseMillis = millis;
         renewalNanos = sentNanos + TimeUnit.MILLISECONDS.toNanos(millis) / 3;
-        endNanos = sentNanos + (long) (TimeUnit.MILLISECONDS.toNanos(millis) * (1 - MARGIN));
+        endNanos = endOf(sentNanos, millis);
+    }
+
+    private static long endOf(long sentNanos, long millis) {
+        return sentNanos + (long) (TimeUnit.MILLISECONDS.toNanos(millis) * (1 - MARGIN));
     }
 
     /** What is locked. */
@@ -52,21 +66,28 @@ public final class Lease implements AutoCloseable {
         return !over && System.nanoTime() - endNanos < 0;
     }
 
-    boolean isRenewed() {
-        return renewed && !over;
-    }
-
-    /** Whether it is time for the next renewal; once asked, the next one is due a while later. */
-    boolean isDue(long nowNanos) {
-        boolean due = nowNanos - renewalNanos >= 0;
-        if (due) {
-            renewalNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(leaseMillis) / 6;
+    /** Returns whether a grant still holds. It may have been made long ago; only a renewal says from when on it holds. */
+    boolean confirm() {
+        boolean isOld = System.nanoTime() - renewalNanos >= 0;
+        for (int i = 0; isOld && i < CONFIRMATIONS_MAX; i++) {
+            isOld = renew(Duration.ofMillis(leaseMillis)) && !isHeld();
         }
-        return due;
+        return !over;
     }
 
-    long leaseMillis() {
-        return leaseMillis;
+    /** @param renewal sends one for so many milliseconds, without waiting, and tells whether the lock was still held */
+    void renewIfDue(LongFunction<CompletableFuture<Boolean>> renewal) {
+        long now = System.nanoTime();
+        if (!renewed || over || now - renewalNanos < 0 || !sending.tryLock()) {
+            return;
+        }
+        try {
+            long sentIn = term.get();
+            renewalNanos = now + TimeUnit.MILLISECONDS.toNanos(leaseMillis) / 6;
+            var _ = renewal.apply(leaseMillis).thenAccept(held -> renewed(held, now, sentIn));
+        } finally {
+            sending.unlock();
+        }
     }
 
     /**
@@ -80,17 +101,32 @@ public final class Lease implements AutoCloseable {
         if (over) {
             return false;
         }
-        long sentNanos = System.nanoTime();
-        renewed(locks.table().renew(key, fencingNumber, millis), sentNanos, millis);
+        sending.lock();
+        try {
+            long sentNanos = System.nanoTime();
+            long sentIn = beginTerm(sentNanos, millis);
+            renewed(locks.table().renew(key, fencingNumber, millis), sentNanos, sentIn);
+        } finally {
+            sending.unlock();
+        }
         return !over;
     }
 
-    void renewed(boolean held, long sentNanos, long millis) {
-        if (held) {
+    /** A shorter lease counts before it is sent: others may see it though this process never hears the outcome. */
+    private synchronized long beginTerm(long sentNanos, long millis) {
+        leaseMillis = millis;
+        if (endOf(sentNanos, millis) - endNanos < 0) {
             extend(sentNanos, millis);
-        } else {
+        }
+        return term.incrementAndGet();
+    }
+
+    private synchronized void renewed(boolean held, long sentNanos, long sentIn) {
+        if (!held) {
             over = true;
             locks.forget(this);
+        } else if (sentIn == term.get()) {
+            extend(sentNanos, leaseMillis);
         }
     }
 

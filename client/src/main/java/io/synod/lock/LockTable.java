@@ -41,6 +41,10 @@ interface LockTable {
     @Command
     boolean expire(String key, long fence, long renewals);
 
+    /** Whether a question waits for its turn. */
+    @Query
+    boolean isWaiting(String key, long process, long number);
+
     /** Who holds the lock; null for nobody. */
     @Query
     @Nullable

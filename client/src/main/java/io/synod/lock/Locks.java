@@ -96,29 +96,60 @@ public final class Locks implements AutoCloseable {
         if (leaseMillis < 1) {
             throw new IllegalArgumentException("a lease has at least a millisecond, not " + lease);
         }
-        long number = numbers.incrementAndGet();
-        boolean waits = wait.isPositive();
+        long deadlineNanos = System.nanoTime() + Math.clamp(wait.toNanos(), 0, Long.MAX_VALUE / 2);
+        while (true) {
+            long number = numbers.incrementAndGet();
+            try {
+                long sentNanos = System.nanoTime();
+                long fence = ask(key, number, leaseMillis, wait.isPositive(), deadlineNanos);
+                Lease granted = new Lease(this, key, fence, sentNanos, leaseMillis, renewed);
+                if (fence != 0 && granted.confirm()) {
+                    return hold(granted);
+                }
+            } catch (InterruptedException | RuntimeException e) {
+                boolean interrupted = Thread.interrupted();
+                withdraw(key, number);
+                if (interrupted) {
+                    throw (InterruptedException) new InterruptedException(e.getMessage()).initCause(e);
+                }
+                throw e;
+            }
+            // Otherwise it was granted, and lost again before this process heard of it.
+            if (System.nanoTime() - deadlineNanos >= 0) {
+                return null;
+            }
+        }
+    }
+
+    /** Returns the fencing number, or 0 if the lock was not granted. */
+    private long ask(String key, long number, long leaseMillis, boolean waits, long deadlineNanos)
+            throws InterruptedException {
         CompletableFuture<Holder> turn = new CompletableFuture<>();
         waiting.put(number, turn);
         try {
-            long sentNanos = System.nanoTime();
             long fence = table().acquire(key, process, number, leaseMillis, waits);
-            if (fence == 0 && !waits && expireIfSilent(key) <= 0) {
-                sentNanos = System.nanoTime();
-                fence = table().acquire(key, process, number, leaseMillis, false);
+            if (fence != 0) {
+                return fence;
             }
-            if (fence == 0 && waits) {
-                fence = await(key, number, turn, sentNanos + Math.min(wait.toNanos(), Long.MAX_VALUE / 2));
-                long waitedNanos = System.nanoTime() - sentNanos;
-                if (fence != 0 && waitedNanos > lease.toNanos() / 3) {
-                    // It may have been granted long ago; only a renewal says from when on it holds.
-                    sentNanos += waitedNanos;
-                    fence = table().renew(key, fence, leaseMillis) ? fence : 0;
-                }
+            if (waits) {
+                return await(key, number, turn, deadlineNanos);
             }
-            return fence == 0 ? null : hold(new Lease(this, key, fence, sentNanos, leaseMillis, renewed));
+            return expireIfSilent(key) > 0 ? 0 : table().acquire(key, process, number, leaseMillis, false);
         } finally {
             waiting.remove(number);
+        }
+    }
+
+    /** Takes back a question that may be in the log, so that others need not wait out its lease. */
+    private void withdraw(String key, long number) {
+        try {
+            var _ = replicated.async(table -> table.leave(key, process, number)).thenAccept(fence -> {
+                if (fence != 0) {
+                    var _ = replicated.async(table -> table.release(key, fence));
+                }
+            });
+        } catch (SynodException _) {
+            // The copy has stopped, which the caller is told; the lease runs out.
         }
     }
 
@@ -138,30 +169,21 @@ public final class Locks implements AutoCloseable {
     /** Waits for the turn; returns the fencing number, or 0 if it did not come in time. */
     private long await(String key, long number, CompletableFuture<Holder> turn, long deadlineNanos)
             throws InterruptedException {
-        try {
-            while (true) {
-                long silentNanos = expireIfSilent(key);
-                long leftNanos = deadlineNanos - System.nanoTime();
-                if (leftNanos <= 0) {
-                    return table().leave(key, process, number);
-                }
-                Holder holder =
-                        awaitTurn(turn, Math.min(leftNanos, Math.clamp(silentNanos, LOOK_NANOS / 1_000, LOOK_NANOS)));
-                if (holder == null) {
-                    // This copy may have learnt of the grant by a snapshot.
-                    holder = replicated.local().holder(key);
-                }
-                if (holder != null && holder.process() == process && holder.number() == number) {
-                    return holder.fence();
-                }
+        while (true) {
+            long silentNanos = expireIfSilent(key);
+            long leftNanos = deadlineNanos - System.nanoTime();
+            if (leftNanos <= 0) {
+                return table().leave(key, process, number);
             }
-        } catch (InterruptedException | RuntimeException e) {
-            var _ = replicated.async(table -> table.leave(key, process, number)).thenAccept(fence -> {
-                if (fence != 0) {
-                    var _ = replicated.async(table -> table.release(key, fence));
-                }
-            });
-            throw e;
+            Holder holder =
+                    awaitTurn(turn, Math.min(leftNanos, Math.clamp(silentNanos, LOOK_NANOS / 1_000, LOOK_NANOS)));
+            if (holder != null) {
+                return holder.fence();
+            }
+            if (!replicated.local().isWaiting(key, process, number)) {
+                // This copy may have passed the grant by a snapshot.
+                return table().leave(key, process, number);
+            }
         }
     }
 
@@ -198,13 +220,9 @@ public final class Locks implements AutoCloseable {
 
     /** Renews each lease that is due after a third of its time. */
     private void renewAll() {
-        long now = System.nanoTime();
         for (Lease lease : held) {
-            long millis = lease.leaseMillis();
-            if (lease.isRenewed() && lease.isDue(now)) {
-                var _ = replicated.async(table -> table.renew(lease.key(), lease.fencingNumber(), millis))
-                        .thenAccept(still -> lease.renewed(still, now, millis));
-            }
+            lease.renewIfDue(
+                    millis -> replicated.async(table -> table.renew(lease.key(), lease.fencingNumber(), millis)));
         }
     }
 

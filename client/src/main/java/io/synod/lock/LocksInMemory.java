@@ -97,6 +97,13 @@ final class LocksInMemory implements LockTable {
     }
 
     @Override
+    public boolean isWaiting(String key, long process, long number) {
+        Lock lock = locks.get(key);
+        return lock != null
+                && lock.waiting.stream().anyMatch(waiting -> waiting.process == process && waiting.number == number);
+    }
+
+    @Override
     public @Nullable Holder holder(String key) {
         Lock lock = locks.get(key);
         return lock == null ? null : lock.holder;

@@ -2,6 +2,7 @@ package io.synod.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.synod.Codec;
 import io.synod.Entry;
@@ -10,11 +11,14 @@ import io.synod.LogReader;
 import io.synod.Position;
 import io.synod.RefusedException;
 import io.synod.Replicated;
+import io.synod.Snapshots;
 import io.synod.Synod;
 import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.lock.Lease;
 import io.synod.lock.Locks;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,12 +26,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The library of applications against a cluster of real processes. */
@@ -195,6 +202,116 @@ class LibraryIT {
                 }
                 throw e;
             }
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void whoHearsTooLateOfALockWaitsForItAgain() throws Exception {
+        try (Synod one = connect(); Synod two = connect(); Locks quick = new Locks(one, "late")) {
+            // Until its copy reads from its own node, and needs no learner.
+            for (long begun = System.nanoTime(); System.nanoTime() - begun < TimeUnit.SECONDS.toNanos(3);) {
+                quick.acquire("other").close();
+            }
+            FutureTask<@Nullable Lease> late = new FutureTask<>(() -> {
+                try (Locks slow = new Locks(two, "late")) {
+                    return slow.tryAcquire("key", SOON, Duration.ofMillis(300), false);
+                }
+            });
+            Lease heir;
+            signalLearners("STOP");
+            try {
+                Thread.startVirtualThread(late);
+                Await.until("the slow one has asked", SOON, () -> two.statistics().decided() > 0);
+                heir = quick.acquire("key");
+            } finally {
+                signalLearners("CONT");
+            }
+            Await.until("it asks again", SOON, () -> late.isDone() || two.statistics().decided() >= 3);
+            assertThat(late).isNotDone();
+            heir.close();
+            assertThat(Objects.requireNonNull(late.get()).fencingNumber()).isGreaterThan(heir.fencingNumber());
+        }
+    }
+
+    private static void signalLearners(String signal) {
+        cluster.signal("learner-0", signal);
+        cluster.signal("learner-1", signal);
+    }
+
+    @Test
+    @Timeout(60)
+    void callsForLocksThatAreInterruptedLeaveNothingWrongBehind() throws Exception {
+        Duration hour = Duration.ofHours(1);
+        try (Synod synod = connect(); Locks locks = new Locks(synod, "interrupted")) {
+            Lease shortened = Objects.requireNonNull(locks.tryAcquire("short", SOON, hour, false));
+            Thread.currentThread().interrupt();
+            var _ = catchThrowable(() -> shortened.renew(Duration.ofMillis(1)));
+            var _ = Thread.interrupted();
+            Lease kept = locks.acquire("kept");
+            Thread.currentThread().interrupt();
+            assertThatThrownBy(() -> locks.tryAcquire("kept", SOON, hour, false))
+                    .isInstanceOf(InterruptedException.class);
+
+            Await.until("the shorter lease counts, whatever became of it", SOON, () -> !shortened.isHeld());
+            kept.close();
+            assertThat(locks.tryAcquire("kept", SOON)).isNotNull();
+        }
+    }
+
+    @Test
+    void aNewReaderMissesNothingFromItsStartAndNothingBehindAValueThatItsCodecRefuses() throws Exception {
+        Codec<Integer> numbers = new Codec<>() {
+            @Override
+            public byte[] encode(Integer number) {
+                return Codec.TEXT.encode(number.toString());
+            }
+
+            @Override
+            public Integer decode(byte[] bytes) {
+                return Integer.valueOf(Codec.TEXT.decode(bytes));
+            }
+        };
+        try (Synod synod = connect(); LogReader<Integer> reader = synod.log(numbers).readNew()) {
+            List.of("1", "two", "3").forEach(text -> synod.log(Codec.TEXT).append(text).join());
+
+            assertThat(Objects.requireNonNull(reader.poll(SOON)).value()).isEqualTo(1);
+            assertThatThrownBy(() -> reader.poll(SOON)).isInstanceOf(NumberFormatException.class);
+            assertThat(Objects.requireNonNull(reader.poll(SOON)).value()).isEqualTo(3);
+        }
+    }
+
+    private static final class Unsaveable implements Counter, Snapshots {
+
+        @Override
+        public long increment() {
+            return 0;
+        }
+
+        @Override
+        public long count() {
+            return 0;
+        }
+
+        @Override
+        public void save(OutputStream out) {
+            throw new AssertionError("cannot save");
+        }
+
+        @Override
+        public void restore(InputStream in) {
+            throw new AssertionError("cannot restore");
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void anErrorStopsACopyAndItsCallersAreTold() {
+        try (Synod synod = connect()) {
+            Counter counter = synod.replicate("unsaveable", Counter.class, new Unsaveable()).call();
+
+            assertThatThrownBy(() -> IntStream.range(0, 10).forEach(_ -> counter.increment()))
+                    .hasMessageContaining("cannot save");
         }
     }
 
