@@ -172,7 +172,7 @@ public final class Node {
                 deliverLocal(nowNanos);
             }
             reportBacklog();
-            outbox.flush();
+            outbox.endRound(nowNanos);
             inbox.expire(nowNanos);
         } catch (Throwable t) {
             fail(t);
@@ -320,10 +320,10 @@ public final class Node {
             return Long.MAX_VALUE;
         }
         boolean storageFailureUnreported = runner.storageFailure() != null && !storageFailureReported;
-        if (!effects.isEmpty() || !local.isEmpty() || !outbox.isEmpty() || storageFailureUnreported) {
+        if (!effects.isEmpty() || !local.isEmpty() || outbox.hasNews() || storageFailureUnreported) {
             return lastNanos;
         }
-        long next = Long.MAX_VALUE;
+        long next = outbox.nextDeadlineNanos();
         for (Role role : roles) {
             next = Math.min(next, role.nextDeadlineNanos());
         }

@@ -43,6 +43,9 @@ final class Outbox {
     /** Numbers the datagrams over all destinations, so that no number is used twice under one incarnation. */
     private long sequence;
 
+    private boolean hasNews;
+    private long deadlineNanos = Long.MAX_VALUE;
+
     Outbox(NodeSettings settings, PeerGuard peers, Seals seals, DatagramSink network, NodeCounters counters,
             Memberships memberships) {
         this.memberships = memberships;
@@ -68,8 +71,14 @@ final class Outbox {
         }
     }
 
-    boolean isEmpty() {
-        return open.isEmpty();
+    /** Whether something was posted since the last round ended. */
+    boolean hasNews() {
+        return hasNews;
+    }
+
+    /** When a round must end for datagrams that wait for more votes; {@link Long#MAX_VALUE} if none does. */
+    long nextDeadlineNanos() {
+        return deadlineNanos;
     }
 
     /** Adds a message to the datagram for a node. One for a client that is not known is dropped and counted. */
@@ -93,6 +102,8 @@ final class Outbox {
             writer = open(peer);
         }
         peer.last = message;
+        peer.votes.added(message);
+        hasNews = true;
         counters.countMessageSent();
         int size = MessageSize.of(message, memberships.newest().level());
         if (!DatagramWriter.fits(size, settings.datagramBytesMax())) {
@@ -137,6 +148,23 @@ final class Outbox {
         pool.addLast(writer);
     }
 
+    /** Sends the datagrams under construction, except those that wait for more votes. */
+    void endRound(long nowNanos) {
+        hasNews = false;
+        deadlineNanos = Long.MAX_VALUE;
+        for (int left = open.size(); left > 0; left--) {
+            Peer peer = open.removeFirst();
+            if (peer.votes.endRound(nowNanos)) {
+                peer.last = null;
+                open.addLast(peer);
+                deadlineNanos = Math.min(deadlineNanos, peer.votes.deadlineNanos());
+            } else {
+                close(peer);
+            }
+        }
+        large.clear();
+    }
+
     /** Sends all datagrams under construction. */
     void flush() {
         for (Peer peer = open.pollFirst(); peer != null; peer = open.pollFirst()) {
@@ -160,7 +188,12 @@ final class Outbox {
         }
         DatagramWriter writer = take();
         peer.open = writer;
-        open.addLast(peer);
+        if (peer.node.type() == NodeType.CLIENT && deadlineNanos != Long.MAX_VALUE) {
+            // Before the bundles that are there already: a client waits for its datagram.
+            open.addFirst(peer);
+        } else {
+            open.addLast(peer);
+        }
         if (peer.response != null && peer.responsesLeft > 0) {
             peer.responsesLeft--;
             writer.append(peer.response, MessageSize.of(peer.response));

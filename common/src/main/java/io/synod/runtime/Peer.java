@@ -73,6 +73,9 @@ final class Peer {
     @Nullable
     DatagramWriter open;
 
+    /** Whether that datagram waits for more. Belongs to {@link Outbox}. */
+    final VoteBundle votes;
+
     /** The message last put into a datagram in this round. Belongs to {@link Outbox}. */
     @Nullable
     Message last;
@@ -86,6 +89,7 @@ final class Peer {
 
     Peer(NodeId node) {
         this.node = node;
+        this.votes = new VoteBundle(node.type());
         this.sender = new Sender(node, 0);
         this.receiverBytes = DatagramCipher.receiverBytes(node);
     }

@@ -1,0 +1,105 @@
+package io.synod.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.protocol.Ballot;
+import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.message.Accepted;
+import io.synod.protocol.message.Trimmed;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class VoteBundleTests {
+
+    private static final long CLOSE_NANOS = 100_000;
+    private static final int STREAM = 100;
+
+    private final TestCluster cluster = new TestCluster(new ClusterLayout(3, 2, 2, false));
+    private final TestCluster.Host acceptor = cluster.start(NodeType.ACCEPTOR, 0, 100);
+    private final TestCluster.Host learner = cluster.start(NodeType.LEARNER, 0, 200);
+    private final TestCluster.Host client = cluster.start(NodeType.CLIENT, 0, 300);
+    private long instance;
+
+    @BeforeEach
+    void meet() {
+        cluster.meet(learner, acceptor);
+        cluster.meet(client, acceptor);
+    }
+
+    private void vote(int instances, long apartNanos) {
+        for (int i = 0; i < instances; i++) {
+            instance++;
+            Accepted vote = new Accepted(new Ballot(1, 1, 7), instance, 0, null);
+            acceptor.role().onNextRound.add(effects -> effects.send(List.of(client.name, learner.name), vote));
+            round(cluster.now + apartNanos);
+        }
+    }
+
+    private void round(long nowNanos) {
+        cluster.now = nowNanos;
+        acceptor.node.endRound(nowNanos);
+        cluster.deliverAll();
+    }
+
+    private long held() {
+        return instance - learner.role().messages().stream().filter(Accepted.class::isInstance).count();
+    }
+
+    @Test
+    void inAStreamALearnerGetsFourVotesInADatagramAndAClientEachAtOnceAndFirst() {
+        vote(STREAM, CLOSE_NANOS);
+        cluster.delivered.clear();
+
+        vote(4, CLOSE_NANOS);
+
+        assertThat(cluster.delivered).extracting(TestCluster.Datagram::to)
+                .containsExactly(client.name, client.name, client.name, client.name, learner.name);
+        assertThat(held()).isZero();
+    }
+
+    @Test
+    void whenTheStreamEndsTheRestLeavesAtTheNodesDeadline() {
+        vote(STREAM + 2, CLOSE_NANOS);
+        assertThat(held()).isEqualTo(2);
+        assertThat(acceptor.node.nextDeadlineNanos()).isEqualTo(cluster.now + VoteBundle.GAP_NANOS);
+
+        round(acceptor.node.nextDeadlineNanos());
+
+        assertThat(held()).isZero();
+        assertThat(acceptor.node.nextDeadlineNanos()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void anyOtherMessageTakesTheVotesAlong() {
+        vote(STREAM + 1, CLOSE_NANOS);
+        acceptor.role().sendNextRound(learner.name, new Trimmed(1));
+
+        round(cluster.now + 1);
+
+        assertThat(held()).isZero();
+        assertThat(learner.role().messages()).last().isEqualTo(new Trimmed(1));
+    }
+
+    @Test
+    void votesThatAreFarApartDoNotWait() {
+        vote(STREAM + 1, VoteBundle.GAP_NANOS);
+
+        assertThat(held()).isZero();
+    }
+
+    @Test
+    void whoWaitsForTheLearnerBeforeEachValueIsSeldomHeldUp() {
+        int waits = 0;
+        for (int i = 0; i < 1_000; i++) {
+            vote(1, CLOSE_NANOS);
+            if (held() > 0) {
+                waits++;
+                round(acceptor.node.nextDeadlineNanos());
+            }
+        }
+
+        assertThat(waits).isBetween(1, 16);
+    }
+}
