@@ -7,6 +7,7 @@ import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.lock.Lease;
 import io.synod.lock.Locks;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +25,7 @@ final class LockContender implements AutoCloseable {
 
     private final Synod synod;
     private final LockHistory history;
+    private final Findings findings;
     private final long attemptsACopy;
     private final Thread thread;
     private volatile long lastNumber;
@@ -31,9 +33,10 @@ final class LockContender implements AutoCloseable {
     private volatile boolean ended;
 
     /** @param attemptsACopy after so many it begins with a new copy of the locks, as a restarted application does */
-    LockContender(Path clusterFile, LockHistory history, long attemptsACopy) {
+    LockContender(Path clusterFile, LockHistory history, Findings findings, long attemptsACopy) {
         this.synod = Synod.connect(clusterFile);
         this.history = history;
+        this.findings = findings;
         this.attemptsACopy = attemptsACopy;
         this.thread = Thread.ofPlatform().daemon().name("torture-lock").start(this::run);
     }
@@ -46,12 +49,20 @@ final class LockContender implements AutoCloseable {
                         contend(locks, attempt % ABANDON_EVERY == 0);
                     }
                 } catch (SynodException e) {
+                    if (!(e.getCause() instanceof LogGoneException) && !isOfSilence(e)) {
+                        findings.crash("a copy of the locks failed: " + e.getMessage());
+                    }
                     failed(e);
                 }
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Whether it comes of learners that did not answer. */
+    private static boolean isOfSilence(@Nullable Throwable failure) {
+        return failure != null && (failure instanceof IOException || isOfSilence(failure.getCause()));
     }
 
     /** @param abandons whether the lease is neither renewed nor released, as by a process that dies */

@@ -81,9 +81,9 @@ final class Torture {
         }
         int clientService = cluster.httpPort(new ServiceName(NodeType.CLIENT, 0));
         try (Clients clients = new Clients(cluster.file(), clientService, history, deliveries)) {
-            try (LockContender lasting = new LockContender(cluster.clusterFile(), locks, Long.MAX_VALUE);
+            try (LockContender lasting = new LockContender(cluster.clusterFile(), locks, findings, Long.MAX_VALUE);
                     LockContender restarted =
-                            new LockContender(cluster.clusterFile(), locks, ATTEMPTS_OF_A_SHORT_LIFE)) {
+                            new LockContender(cluster.clusterFile(), locks, findings, ATTEMPTS_OF_A_SHORT_LIFE)) {
                 harm(clients);
                 heal();
                 awaitLock(lasting);
