@@ -19,6 +19,7 @@
     <maven.install.skip>true</maven.install.skip>
     <!-- "plain" makes only the archive without a runtime, as the images do. -->
     <synod.archives>all</synod.archives>
+    <synod.java>java</synod.java>
   </properties>
 
   <dependencies>
@@ -133,7 +134,7 @@
             </goals>
             <configuration>
               <!-- That of the toolchain, whose runtime goes into an archive. -->
-              <executable>java</executable>
+              <executable>${synod.java}</executable>
               <arguments>
                 <argument>-cp</argument>
                 <classpath/>
@@ -148,4 +149,17 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Where Maven's own JDK will do there is no toolchain, and the java of the path may be older. -->
+    <profile>
+      <id>own-jdk</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <synod.java>${java.home}/bin/java</synod.java>
+      </properties>
+    </profile>
+  </profiles>
 </project>
