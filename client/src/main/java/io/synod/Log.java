@@ -98,6 +98,7 @@ public final class Log<T> {
      * at the first read.
      */
     public LogReader<T> readNew() {
+        appender.submitAll();
         try {
             return read(appender.positions().ask().join());
         } catch (CompletionException _) {

@@ -133,7 +133,7 @@ final class Operation {
             if (e.getCause() instanceof Exception failure) {
                 return new Outcome(null, failure);
             }
-            throw new IllegalStateException(name + " failed", e.getCause());
+            throw new IllegalStateException(name + " failed: " + e.getCause(), e.getCause());
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
         }

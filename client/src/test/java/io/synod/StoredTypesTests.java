@@ -3,6 +3,7 @@ package io.synod;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
@@ -14,6 +15,7 @@ import java.util.Queue;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +35,8 @@ class StoredTypesTests {
     sealed interface Order {}
 
     record Transfer(String from, String to) implements Order {}
+
+    record Opening(Account account) implements Order {}
 
     static final class Account {
 
@@ -75,6 +79,7 @@ class StoredTypesTests {
         final List<Order> orders = new ArrayList<>();
         final List<Map<Integer, String>> books = new ArrayList<>();
         final List<Collection<Integer>> queues = new ArrayList<>();
+        final Account own = new Account(UUID.randomUUID().toString());
         Branch branch = new Branch("Bern");
 
         @Override
@@ -139,7 +144,7 @@ class StoredTypesTests {
         filledBank().branch = new Branch("Lugano");
 
         assertThat(bank.accounts.getFirst().owner).isEqualTo("ann");
-        assertThat(restored()).usingRecursiveComparison().isEqualTo(bank);
+        assertThat(restored()).usingRecursiveComparison().ignoringFields("own").isEqualTo(bank);
     }
 
     @Test
@@ -158,11 +163,44 @@ class StoredTypesTests {
     }
 
     @Test
-    void aComparatorThatCannotBeRestoredIsNamed() {
+    void whatLostItsComparatorKeepsItsOrderAndTakesNothingNew() {
         bank.books.add(new TreeMap<>(Comparator.comparing(String::valueOf)));
+        bank.books.getFirst().putAll(Map.of(9, "a", 10, "b"));
+        bank.queues.add(new TreeSet<>(Comparator.comparing(String::valueOf)));
 
-        assertThatThrownBy(this::restored).hasMessageContaining("Map<Integer, String>")
+        InMemory other = restored();
+
+        assertThat(other.books).hasToString("[{10=b, 9=a}]");
+        assertThat(new LocalCopy<>(Bank.class, other).saveCanonical()).isEqualTo(copy.saveCanonical());
+        assertThatThrownBy(() -> other.books.getFirst().putIfAbsent(1, "c")).isInstanceOf(Error.class)
                 .hasMessageContaining("comparator");
+        assertThatThrownBy(() -> other.queues.getFirst().add(1)).isInstanceOf(Error.class);
+    }
+
+    @Test
+    void aHeapWhoseComparatorCannotBeRestoredIsNamed() {
+        bank.queues.add(new PriorityQueue<>(Comparator.comparing(String::valueOf)));
+
+        assertThatThrownBy(this::restored).hasMessageContaining("comparator of a Collection<Integer>");
+    }
+
+    @Test
+    void whatEachProcessMakesItselfKeepsItsConstants() {
+        bank.own.cents = 9;
+
+        InMemory other = restored();
+
+        assertThat(other.own.cents).isEqualTo(9);
+        assertThat(other.own.owner).isNotEqualTo(bank.own.owner);
+    }
+
+    @Test
+    void aKindWithFinalFieldsHasANameThatFormat1DoesNotKnow() {
+        byte[] command = call(to -> to.run(new Opening(new Account("ann"))));
+        copy.apply(command);
+
+        assertThat(command).asString(StandardCharsets.ISO_8859_1).contains("Opening+");
+        assertThat(((Opening) bank.orders.getFirst()).account().owner).isEqualTo("ann");
     }
 
     @Test

@@ -72,6 +72,10 @@ public final class Lease implements AutoCloseable {
         for (int i = 0; isOld && i < CONFIRMATIONS_MAX; i++) {
             isOld = renew(Duration.ofMillis(leaseMillis)) && !isHeld();
         }
+        if (isOld) {
+            throw new SynodException(
+                    "the lease of '" + key + "', " + leaseMillis + " ms, is over before the cluster has confirmed it");
+        }
         return !over;
     }
 

@@ -88,7 +88,7 @@ public final class Locks implements AutoCloseable {
      * @param lease how long it holds without a renewal
      * @param renewed whether it is renewed by itself; otherwise {@link Lease#renew} does it
      * @return null if another held it
-     * @throws SynodException if the cluster did not answer
+     * @throws SynodException if the cluster did not answer, or three times took longer than the lease
      */
     public @Nullable Lease tryAcquire(String key, Duration wait, Duration lease, boolean renewed)
             throws InterruptedException {

@@ -98,7 +98,7 @@ final class ContainerCodec extends StateCodec {
 
     private static boolean isOrdered(Object value) {
         return value instanceof SequencedMap || value instanceof EnumMap || value instanceof EnumSet
-                || value instanceof CopyOnWriteArraySet
+                || value instanceof CopyOnWriteArraySet || value instanceof StoredOrder
                 || value instanceof Collection && (!(value instanceof Set) || value instanceof SequencedCollection);
     }
 
@@ -109,7 +109,7 @@ final class ContainerCodec extends StateCodec {
         }
         int order = in.readByte();
         boolean ordered = order != 0;
-        Object given = order > ORDERED ? sorted(order - ORDERED, existing, in) : existing;
+        Comparator<?> own = (order & Sorting.OWN) == 0 ? null : in.nextComparator();
         int count = in.readCount();
         List<@Nullable Object[]> read = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -119,7 +119,10 @@ final class ContainerCodec extends StateCodec {
             }
             read.add(element);
         }
-        Object container = given == null || isFixed(given) ? make(ordered, count) : given;
+        if (order > ORDERED) {
+            return sorted(order - ORDERED, own, existing instanceof StoredOrder ? null : existing, read);
+        }
+        Object container = existing == null || isFixed(existing) ? make(ordered, count) : existing;
         if (!ordered) {
             in.order(read);
             List<@Nullable Object[]> former = new ArrayList<>();
@@ -132,22 +135,33 @@ final class ContainerCodec extends StateCodec {
         return fill(container, read);
     }
 
-    private Object sorted(int sorting, @Nullable Object existing, StateReader in) {
-        boolean isOwn = (sorting & Sorting.OWN) != 0;
-        Comparator<?> own = isOwn ? in.nextComparator() : null;
+    /** @param own the application's comparator, where a result is copied */
+    private Object sorted(int sorting, @Nullable Comparator<?> own, @Nullable Object existing,
+            List<@Nullable Object[]> elements) {
         if (own == null && existing != null && Sorting.of(existing) == sorting) {
-            return isFixed(existing) ? Sorting.make(type, sorting, Sorting.comparator(existing)) : existing;
+            return fill(isFixed(existing) ? Sorting.make(type, sorting, Sorting.comparator(existing)) : existing,
+                    elements);
         }
-        if (isOwn && own == null) {
-            throw new IllegalArgumentException("the comparator of a " + this + " cannot be restored: sort in natural or"
-                    + " reverse order, or make it in a constructor without arguments");
+        if (sorting == Sorting.OWN
+                && (type.isAssignableFrom(LinkedHashMap.class) || type.isAssignableFrom(LinkedHashSet.class))) {
+            Object plain = fill(codecs.size() == 2 ? new LinkedHashMap<>() : new LinkedHashSet<>(), elements);
+            // A result does without the comparator, which may read the state.
+            Object kept = own == null ? StoredOrder.of(plain) : plain;
+            if (type.isInstance(kept)) {
+                return kept;
+            }
         }
-        return Sorting.make(type, sorting, own);
+        if ((sorting & Sorting.OWN) != 0 && own == null) {
+            throw new IllegalArgumentException(
+                    "the comparator of a " + this + " cannot be restored: " + StoredOrder.ADVICE);
+        }
+        return fill(Sorting.make(type, sorting, own), elements);
     }
 
     private static boolean isFixed(Object container) {
         String name = container.getClass().getName();
-        return name.startsWith("java.util.ImmutableCollections") || name.startsWith("java.util.Collections$");
+        return container instanceof StoredOrder || name.startsWith("java.util.ImmutableCollections")
+                || name.startsWith("java.util.Collections$");
     }
 
     @SuppressWarnings("unchecked") // the elements are of the types that the codecs are made for

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 /** Objects of the application's own classes, by their fields. Two references to one object become two objects. */
 final class ObjectCodec extends StateCodec {
 
+    /** Stands in a description before each constant. */
+    static final String FINAL = "final ";
+
     private final Class<?> type;
     private final List<StateField> fields = new ArrayList<>();
     /** Final fields of immutable types, which format 1 leaves out. */
@@ -36,18 +39,25 @@ final class ObjectCodec extends StateCodec {
 
     @Override
     public void write(@Nullable Object value, StateWriter out) {
+        write(value, out, false);
+    }
+
+    /** @param isFixed whether each process makes the object itself, for good: then its constants are no part of the state */
+    void write(@Nullable Object value, StateWriter out, boolean isFixed) {
         if (value == null) {
             out.writeByte(0);
             return;
         }
-        out.writeHead(layout);
+        out.writeHead(layout, !isFixed);
         if (value.getClass() != type) {
             throw new IllegalArgumentException("a " + value.getClass().getName() + " stands where a " + type.getName()
                     + " is declared; a sealed type or a record can be stored");
         }
         out.enter();
-        constants.forEach(field -> field.write(value, out));
-        fields.forEach(field -> field.write(value, out));
+        if (!isFixed) {
+            constants.forEach(field -> field.write(value, out, false));
+        }
+        fields.forEach(field -> field.write(value, out, isFixed));
         out.leave();
     }
 
@@ -93,7 +103,8 @@ final class ObjectCodec extends StateCodec {
         }
         asked = true;
         try {
-            return type.getSimpleName() + Stream.concat(constants.stream(), fields.stream()).toList();
+            return type.getSimpleName()
+                    + Stream.concat(constants.stream().map(field -> FINAL + field), fields.stream()).toList();
         } finally {
             asked = false;
         }

@@ -45,7 +45,7 @@ public final class ObjectState {
         fields.forEach((name, field) -> {
             out.writeText(name);
             out.writeText(field.toString());
-            field.write(object, out);
+            field.write(object, out, true);
         });
         out.end();
     }

@@ -53,7 +53,7 @@ final class RecordCodec extends StateCodec {
             out.writeByte(0);
             return;
         }
-        out.writeHead(layout);
+        out.writeHead(layout, true);
         out.enter();
         for (int i = 0; i < accessors.size(); i++) {
             codecs.get(i).write(get(accessors.get(i), value), out);

@@ -2,13 +2,18 @@ package io.synod.state;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Values of a sealed type, by the simple name of what each is. */
 final class SealedCodec extends StateCodec {
 
+    /** Behind the name of a kind that a reader of format 1 would misread, which then stops. */
+    private static final String WITH_FINALS = "+";
+
     private final Class<?> type;
     private final Map<Class<?>, StateCodec> codecs = new LinkedHashMap<>();
+    private final Map<Class<?>, String> names = new ConcurrentHashMap<>();
     private boolean asked;
 
     SealedCodec(Class<?> type) {
@@ -31,7 +36,8 @@ final class SealedCodec extends StateCodec {
         }
         for (Map.Entry<Class<?>, StateCodec> codec : codecs.entrySet()) {
             if (codec.getKey().isInstance(value)) {
-                out.writeText(codec.getKey().getSimpleName());
+                out.writeText(names.computeIfAbsent(codec.getKey(), kind -> kind.getSimpleName()
+                        + (codec.getValue().description().contains(ObjectCodec.FINAL) ? WITH_FINALS : "")));
                 codec.getValue().write(value, out);
                 return;
             }
@@ -44,7 +50,7 @@ final class SealedCodec extends StateCodec {
         if (!in.readPresence()) {
             return null;
         }
-        String name = in.readText();
+        String name = in.readText().replace(WITH_FINALS, "");
         for (Map.Entry<Class<?>, StateCodec> codec : codecs.entrySet()) {
             if (codec.getKey().getSimpleName().equals(name)) {
                 return codec.getValue().read(in, null);

@@ -23,6 +23,7 @@ final class Sorting {
     /** By a comparator of the application, which cannot be stored. */
     static final int OWN = 8;
     static final int HEAP = 16;
+    static final int IGNORING_CASE = 32;
 
     private Sorting() {}
 
@@ -31,12 +32,15 @@ final class Sorting {
                 || container instanceof EnumSet || container instanceof PriorityQueue
                 || container instanceof PriorityBlockingQueue;
         if (!sorts) {
-            return NONE;
+            return container instanceof StoredOrder ? OWN : NONE;
         }
         Comparator<?> comparator = comparator(container);
         int heap = container instanceof Queue ? HEAP : NONE;
         if (comparator == null || comparator.equals(Comparator.naturalOrder())) {
             return heap | NATURAL;
+        }
+        if (comparator.equals(String.CASE_INSENSITIVE_ORDER)) {
+            return heap | IGNORING_CASE;
         }
         return heap | (comparator.equals(Comparator.reverseOrder()) ? REVERSE : OWN);
     }
@@ -57,7 +61,11 @@ final class Sorting {
      * @throws IllegalArgumentException if there is none
      */
     static Object make(Class<?> type, int sorting, @Nullable Comparator<?> own) {
-        Comparator<?> comparator = (sorting & REVERSE) == 0 ? own : Comparator.reverseOrder();
+        Comparator<?> comparator = switch (sorting & ~HEAP) {
+            case REVERSE -> Comparator.reverseOrder();
+            case IGNORING_CASE -> String.CASE_INSENSITIVE_ORDER;
+            default -> own;
+        };
         if ((sorting & HEAP) != 0) {
             return type.isAssignableFrom(PriorityQueue.class) ? new PriorityQueue<>(comparator)
                     : new PriorityBlockingQueue<>(1, comparator);

@@ -65,9 +65,14 @@ final class StateField {
         return field.getName();
     }
 
-    void write(Object owner, StateWriter out) {
+    /** @param isOwnerFixed whether only final fields lead from the replicated object to the owner */
+    void write(Object owner, StateWriter out, boolean isOwnerFixed) {
         try {
-            codec.write(get(owner), out);
+            if (isOwnerFixed && Modifier.isFinal(field.getModifiers()) && codec instanceof ObjectCodec object) {
+                object.write(get(owner), out, true);
+            } else {
+                codec.write(get(owner), out);
+            }
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(nameOf(field) + ": " + e.getMessage(), e);
         }

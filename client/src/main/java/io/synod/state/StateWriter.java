@@ -110,8 +110,8 @@ public final class StateWriter {
      *
      * @param layout a hash of the names and types of its parts
      */
-    void writeHead(int layout) {
-        writeByte(PRESENT | WITH_FINALS | (canonical ? 0 : COUNTS_IN_LAYOUT));
+    void writeHead(int layout, boolean withFinals) {
+        writeByte(PRESENT | (withFinals ? WITH_FINALS : 0) | (canonical ? 0 : COUNTS_IN_LAYOUT));
         layouts += canonical ? 0 : Integer.toUnsignedLong(layout);
     }
 
@@ -139,7 +139,9 @@ public final class StateWriter {
         }
         int sorting = Sorting.of(container);
         if ((sorting & Sorting.OWN) != 0) {
-            comparators.add(Sorting.comparator(container));
+            // One that is not known is never used: its container is declared as one that does not sort.
+            Comparator<?> own = Sorting.comparator(container);
+            comparators.add(own == null ? Comparator.naturalOrder() : own);
         }
         return sorting;
     }

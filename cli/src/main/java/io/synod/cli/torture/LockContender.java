@@ -49,7 +49,8 @@ final class LockContender implements AutoCloseable {
                         contend(locks, attempt % ABANDON_EVERY == 0);
                     }
                 } catch (SynodException e) {
-                    if (!(e.getCause() instanceof LogGoneException) && !isOfSilence(e)) {
+                    // A copy that has stopped gives a cause; a lease that was too short for a slow cluster has none.
+                    if (e.getCause() != null && !(e.getCause() instanceof LogGoneException) && !isOfSilence(e)) {
                         findings.crash("a copy of the locks failed: " + e.getMessage());
                     }
                     failed(e);
