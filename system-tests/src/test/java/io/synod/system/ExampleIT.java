@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The example of {@code docs/testing.md}: what the test of an application may look like. */
+/** The example of {@code testing/README.md}: what the test of an application may look like. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ExampleIT {
 
