@@ -8,4 +8,9 @@ public interface StorageEngine extends Storage {
 
     /** Returns a description of the store. May be called by any thread, also before it is open and after it failed. */
     StorageState state();
+
+    /** Returns what {@link #state} says is left on the disk, in bytes; a store with files does not count these for it. */
+    default long freeBytes() {
+        return state().freeBytes();
+    }
 }

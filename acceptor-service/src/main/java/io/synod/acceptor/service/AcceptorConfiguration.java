@@ -59,7 +59,7 @@ public class AcceptorConfiguration {
     DiskWatch acceptorDiskWatch(AcceptorStore acceptorStore, PaxosProperties properties, EventLoop loop,
             Acceptor acceptor) {
         return new DiskWatch("paxos.acceptor.free-bytes-min", "the acceptor refuses new instances",
-                () -> acceptorStore.state().freeBytes(), properties.acceptor().freeBytesMin().toBytes(),
+                acceptorStore::freeBytes, properties.acceptor().freeBytesMin().toBytes(),
                 nearlyFull -> loop.execute((_, _) -> acceptor.diskNearlyFull(nearlyFull)));
     }
 
@@ -68,7 +68,7 @@ public class AcceptorConfiguration {
     DiskWatch acceptorTrimWatch(AcceptorStore acceptorStore, PaxosProperties properties, EventLoop loop,
             Acceptor acceptor) {
         return new DiskWatch("twice paxos.acceptor.free-bytes-min",
-                "the acceptor trims what paxos.quorum.trim-min learners hold", () -> acceptorStore.state().freeBytes(),
+                "the acceptor trims what paxos.quorum.trim-min learners hold", acceptorStore::freeBytes,
                 2 * properties.acceptor().freeBytesMin().toBytes(),
                 low -> loop.execute((_, _) -> acceptor.diskLow(low)));
     }

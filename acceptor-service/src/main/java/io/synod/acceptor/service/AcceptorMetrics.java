@@ -92,7 +92,7 @@ final class AcceptorMetrics implements MeterBinder {
         if (store.state().directory() != null) {
             Gauge.builder("paxos.acceptor.disk.used", store, s -> s.state().usedBytes()).baseUnit("bytes")
                     .description("What the files of the store take").strongReference(true).register(registry);
-            Gauge.builder("paxos.acceptor.disk.free", store, s -> s.state().freeBytes()).baseUnit("bytes")
+            Gauge.builder("paxos.acceptor.disk.free", store, AcceptorStore::freeBytes).baseUnit("bytes")
                     .description("What is left on the disk of the store").strongReference(true).register(registry);
             Gauge.builder("paxos.acceptor.disk.free.min", () -> freeBytesMin).baseUnit("bytes")
                     .description("With less left it refuses new instances").register(registry);

@@ -70,6 +70,11 @@ final class TimedAcceptorStore implements AcceptorStore {
     }
 
     @Override
+    public long freeBytes() {
+        return store.freeBytes();
+    }
+
+    @Override
     public void close() {
         store.close();
     }

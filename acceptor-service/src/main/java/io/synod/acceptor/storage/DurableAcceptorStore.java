@@ -271,7 +271,8 @@ public final class DurableAcceptorStore implements AcceptorStore {
         return new StorageState("rocksdb", path, StoreFiles.bytesBelow(path), freeBytes());
     }
 
-    private long freeBytes() {
+    @Override
+    public long freeBytes() {
         try {
             return StoreDirectory.freeBytes(path);
         } catch (IOException e) {

@@ -135,7 +135,7 @@ public class LearnerConfiguration {
     DiskWatch learnerDiskWatch(Learner learner, LearnerStore learnerStore, PaxosProperties properties, EventLoop loop,
             DeliveredLog log) {
         return new DiskWatch("paxos.learner.free-bytes-min", "the learner delivers nothing more",
-                () -> learnerStore.state().freeBytes(), properties.learner().freeBytesMin().toBytes(),
+                learnerStore::freeBytes, properties.learner().freeBytesMin().toBytes(),
                 nearlyFull -> loop.execute((_, _) -> {
                     learner.diskNearlyFull(nearlyFull);
                     log.pause(nearlyFull ? Learner.DISK_NEARLY_FULL : null);
@@ -155,7 +155,7 @@ public class LearnerConfiguration {
         return new Checkpoints(properties.learner().storage() == Storage.DURABLE
                 ? new CheckpointStore(NodeDescription.learnerDirectory(properties).resolve("checkpoints"),
                         properties.learner().checkpointsKept(), () -> log.getObject().logId(),
-                        () -> learnerStore.state().freeBytes() - freeBytesMin, System::currentTimeMillis,
+                        () -> learnerStore.freeBytes() - freeBytesMin, System::currentTimeMillis,
                         properties.cluster().continuation())
                 : null);
     }

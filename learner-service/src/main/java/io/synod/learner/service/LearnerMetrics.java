@@ -111,7 +111,7 @@ final class LearnerMetrics implements MeterBinder {
                 .register(registry);
         commitTimes.recordTo(Timer.builder("paxos.learner.commit").register(registry));
         if (store.state().directory() != null) {
-            Gauge.builder("paxos.learner.disk.free", store, stored -> stored.state().freeBytes()).baseUnit("bytes")
+            Gauge.builder("paxos.learner.disk.free", store, LearnerStore::freeBytes).baseUnit("bytes")
                     .strongReference(true).register(registry);
             Gauge.builder("paxos.learner.disk.free.min", () -> freeBytesMin).baseUnit("bytes").register(registry);
         }

@@ -420,14 +420,17 @@ public final class DurableLearnerStore implements LearnerStore {
 
     @Override
     public StorageState state() {
-        long free;
+        return new StorageState("rocksdb", path, StoreFiles.bytesBelow(path), freeBytes());
+    }
+
+    @Override
+    public long freeBytes() {
         try {
-            free = StoreDirectory.freeBytes(path);
+            return StoreDirectory.freeBytes(path);
         } catch (IOException e) {
             // Nothing can be written there.
-            free = 0;
+            return 0;
         }
-        return new StorageState("rocksdb", path, StoreFiles.bytesBelow(path), free);
     }
 
     @Override

@@ -70,6 +70,11 @@ public interface LearnerStore extends AutoCloseable {
     /** Returns what the store shows of itself. */
     StorageState state();
 
+    /** Returns what {@link #state} says is left on the disk, in bytes; a store with files does not count these for it. */
+    default long freeBytes() {
+        return state().freeBytes();
+    }
+
     /** Why it keeps nothing any more; null while it does. */
     @Nullable
     String failure();
