@@ -134,7 +134,8 @@ final class StartUp {
             progress.state("%6.1f s  %d of %d ready; waiting for %s".formatted(seconds(),
                     services.size() - waiting.size(), services.size(), join(waiting)));
             if (!waiting.isEmpty()) {
-                LocalCluster.pause(POLL_MILLIS);
+                // Each question takes processor time from those that start.
+                LocalCluster.pause((long) POLL_MILLIS * waiting.size());
             }
         }
     }
