@@ -7,7 +7,7 @@
 FROM maven:3.9.11-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
-RUN mvn -B -ntp -q -DskipTests -Dsynod.archives=plain package -am -pl distribution \
+RUN mvn -B -ntp -q -T 2 -DskipTests -Dsynod.archives=plain package -am -pl distribution \
     && mkdir -p /libraries/lib /programs \
     && tar -xzf distribution/target/synod-*.tar.gz -C /programs --strip-components=1 \
     && find /programs/lib -name '*.jar' ! -name 'synod-*' -exec mv -t /libraries/lib {} +
