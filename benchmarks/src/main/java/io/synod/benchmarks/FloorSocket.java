@@ -24,7 +24,7 @@ final class FloorSocket implements AutoCloseable {
      */
     record Part(long number, int bytes, boolean isLast, int sourcePort) {}
 
-    private static final int PART_BYTES_MAX = 65_000;
+    static final int PART_BYTES_MAX = 65_000;
     private static final int HEAD_BYTES = 64;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;

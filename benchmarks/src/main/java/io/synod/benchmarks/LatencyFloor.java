@@ -33,6 +33,7 @@ public final class LatencyFloor {
     private static final int BLOCK_BYTES = 4 << 10;
     private static final int FILE_BYTES = 16 << 20;
     private static final int LEARNER_SYNC_BYTES = 4 << 20;
+    private static final int BUNDLE_VOTES_MAX = 4;
     private static final int TURNS = 3;
     private static final String ROLE = "--role";
 
@@ -168,12 +169,14 @@ public final class LatencyFloor {
 
     private void answer(FloorSocket socket, FileChannel file, int id, int client, int learner) throws Exception {
         ByteBuffer blocks = ByteBuffer.allocateDirect(Math.ceilDiv(bytes, BLOCK_BYTES) * BLOCK_BYTES);
+        // As many votes share a datagram as acceptors bundle at best.
+        int bundle = Math.clamp(FloorSocket.PART_BYTES_MAX / bytes, 1, BUNDLE_VOTES_MAX);
         while (true) {
             Part part = awaitValues(socket);
             store(file, blocks);
             socket.send(client, part.number(), whole && id == 0 ? bytes : 0);
-            if (whole) {
-                socket.send(learner, part.number(), id == 1 ? bytes : 0);
+            if (whole && part.number() % bundle == 0) {
+                socket.send(learner, part.number(), id == 1 ? bundle * bytes : 0);
                 socket.send(part.sourcePort(), part.number(), 0);
             }
         }
