@@ -9,7 +9,7 @@ public interface StorageEngine extends Storage {
     /** Returns a description of the store. May be called by any thread, also before it is open and after it failed. */
     StorageState state();
 
-    /** Returns what {@link #state} says is left on the disk, in bytes; a store with files does not count these for it. */
+    /** Returns what {@link #state} says is left on the disk, in bytes, without measuring the store's files. */
     default long freeBytes() {
         return state().freeBytes();
     }

@@ -70,7 +70,7 @@ public interface LearnerStore extends AutoCloseable {
     /** Returns what the store shows of itself. */
     StorageState state();
 
-    /** Returns what {@link #state} says is left on the disk, in bytes; a store with files does not count these for it. */
+    /** Returns what {@link #state} says is left on the disk, in bytes, without measuring the store's files. */
     default long freeBytes() {
         return state().freeBytes();
     }
