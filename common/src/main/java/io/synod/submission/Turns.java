@@ -60,9 +60,13 @@ public final class Turns<V> {
         this.turnMillisMax = turnMillisMax;
     }
 
-    /** Makes turns in which there is nothing to ask. */
-    public static Turns<Void> ofCommands(Runnable flush) {
-        return new Turns<>(() -> CompletableFuture.completedFuture(null), flush);
+    /**
+     * Makes turns in which there is nothing to ask.
+     *
+     * @param turnMillisMax after so long the next turn begins, though this one is not over
+     */
+    public static Turns<Void> ofCommands(Runnable flush, long turnMillisMax) {
+        return new Turns<>(() -> CompletableFuture.completedFuture(null), flush, turnMillisMax);
     }
 
     /** Is completed where the question's answer is. */

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +28,8 @@ class PostedValuesTests {
 
     private final BlockingQueue<Submitted> submitted = new LinkedBlockingQueue<>();
     private final List<CompletableFuture<ValueOutcome>> outcomes = new ArrayList<>();
-    private final PostedValues posted = new PostedValues(this::submit);
+    private final AtomicLong nanos = new AtomicLong();
+    private final PostedValues posted = new PostedValues(this::submit, TimeUnit.HOURS.toMillis(1), nanos::get);
 
     private void submit(List<Bytes> values, @Nullable List<Bytes> keys, ValueSubmissions.Outcomes told) {
         if (values.contains(OPENER)) {
@@ -56,6 +59,31 @@ class PostedValuesTests {
         assertThat(turn.values()).isEqualTo(CROWD);
         turn.outcomes().accept(0, 2, decided(7));
         assertThat(outcomes).map(CompletableFuture::join).containsExactly(decided(7), decided(8));
+    }
+
+    @Test
+    void theNextTurnWaitsForAsManyRequestsAsWereAnswered() throws Exception {
+        Submitted turn = submitted.take();
+        List<Bytes> next = List.of(Bytes.ofUtf8("meanwhile"), Bytes.ofUtf8("a again"), Bytes.ofUtf8("b again"));
+        outcomes.add(posted.submit(next.get(0), null));
+        nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
+        turn.outcomes().accept(0, 2, decided(7));
+        assertThat(outcomes.subList(0, 2)).as("answers do not wait").allMatch(CompletableFuture::isDone);
+
+        outcomes.add(posted.submit(next.get(1), null));
+        assertThat(submitted.poll(100, TimeUnit.MILLISECONDS)).isNull();
+        outcomes.add(posted.submit(next.get(2), null));
+        assertThat(submitted.take().values()).isEqualTo(next);
+    }
+
+    @Test
+    void requestsThatDoNotComeAreAwaitedNoLongerThanTheTurnTook() throws Exception {
+        Submitted turn = submitted.take();
+        Bytes meanwhile = Bytes.ofUtf8("meanwhile");
+        outcomes.add(posted.submit(meanwhile, null));
+        nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(1));
+        turn.outcomes().accept(0, 2, decided(7));
+        assertThat(submitted.take().values()).containsExactly(meanwhile);
     }
 
     @Test
