@@ -28,7 +28,7 @@ class PostedValuesTests {
 
     private final BlockingQueue<Submitted> submitted = new LinkedBlockingQueue<>();
     private final List<CompletableFuture<ValueOutcome>> outcomes = new ArrayList<>();
-    private final AtomicLong nanos = new AtomicLong();
+    private final AtomicLong nanos = new AtomicLong(TimeUnit.HOURS.toNanos(1));
     private final PostedValues posted = new PostedValues(this::submit, TimeUnit.HOURS.toMillis(1), nanos::get);
 
     private void submit(List<Bytes> values, @Nullable List<Bytes> keys, ValueSubmissions.Outcomes told) {
@@ -66,11 +66,11 @@ class PostedValuesTests {
         Submitted turn = submitted.take();
         List<Bytes> next = List.of(Bytes.ofUtf8("meanwhile"), Bytes.ofUtf8("a again"), Bytes.ofUtf8("b again"));
         outcomes.add(posted.submit(next.get(0), null));
+        var _ = outcomes.getFirst().thenRun(() -> outcomes.add(posted.submit(next.get(1), null)));
         nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
         turn.outcomes().accept(0, 2, decided(7));
         assertThat(outcomes.subList(0, 2)).as("answers do not wait").allMatch(CompletableFuture::isDone);
 
-        outcomes.add(posted.submit(next.get(1), null));
         assertThat(submitted.poll(100, TimeUnit.MILLISECONDS)).isNull();
         outcomes.add(posted.submit(next.get(2), null));
         assertThat(submitted.take().values()).isEqualTo(next);
@@ -83,6 +83,18 @@ class PostedValuesTests {
         outcomes.add(posted.submit(meanwhile, null));
         nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(1));
         turn.outcomes().accept(0, 2, decided(7));
+        assertThat(submitted.take().values()).containsExactly(meanwhile);
+    }
+
+    @Test
+    void nobodyWaitsForTheSenderOfASingleValue() throws Exception {
+        submitted.take().outcomes().accept(0, 2, decided(7));
+        outcomes.add(posted.submit(Bytes.ofUtf8("single"), null));
+        Submitted turn = submitted.take();
+        Bytes meanwhile = Bytes.ofUtf8("meanwhile");
+        outcomes.add(posted.submit(meanwhile, null));
+        nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
+        turn.outcomes().accept(0, 1, decided(9));
         assertThat(submitted.take().values()).containsExactly(meanwhile);
     }
 
