@@ -10,8 +10,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.ConcurrentHistogram;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Submits values of 64 bytes by {@code POST /api/values}, one after the other over each of some connections that stay open, and prints values a second
@@ -41,6 +43,7 @@ public final class PostLoad {
         ConcurrentHistogram micros = new ConcurrentHistogram(3);
         LongAdder values = new LongAdder();
         List<Thread> threads = new ArrayList<>();
+        AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
         for (int i = 0; i < connections; i++) {
             threads.add(Thread.startVirtualThread(() -> {
                 try (Socket socket = new Socket(service.getHost(), service.getPort())) {
@@ -63,12 +66,15 @@ public final class PostLoad {
                         }
                     }
                 } catch (IOException e) {
-                    throw new IllegalStateException(e);
+                    failure.set(e);
                 }
             }));
         }
         for (Thread thread : threads) {
             thread.join();
+        }
+        if (failure.get() != null) {
+            throw new IOException("a connection failed, so there is no figure", failure.get());
         }
         System.out.printf("%d %d%n", values.sum() / seconds, micros.getValueAtPercentile(50));
     }
