@@ -26,7 +26,7 @@ final class PostedValues {
 
     /** Then the next turn begins, however far this one is: its values may wait for a leader. */
     private static final long TURN_MILLIS_MAX = 10;
-    /** Of a turn's time, the wait for new requests has a fifth at most. */
+    /** The wait for new requests takes a fifth of that limit at most: 2 ms. */
     private static final int LINGERS_A_TURN = 5;
 
     private record Posted(Bytes value, Consumer<ValueOutcome> outcome) {}
