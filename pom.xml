@@ -7,7 +7,7 @@
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
     <!-- The newest release whose whole set, spring-integration-ip included, is published. -->
-    <version>4.0.7</version>
+    <version>4.2.0</version>
     <relativePath/>
   </parent>
 

@@ -7,16 +7,22 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.boot.env.PropertySourceLoader;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.OriginProvider;
+import org.springframework.boot.origin.OriginTrackedValue;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.Resource;
@@ -60,7 +66,8 @@ final class ConfigurationFileLoader implements PropertySourceLoader {
                     as(escaped(PropertiesText.trimmed(text)), StandardCharsets.ISO_8859_1, bytes, resource));
         }
         try {
-            return yaml.load(name, as(text, StandardCharsets.UTF_8, bytes, resource));
+            return yaml.load(name, as(text, StandardCharsets.UTF_8, bytes, resource)).stream()
+                    .<PropertySource<?>>map(ConfigurationFileLoader::withoutEmptyMaps).toList();
         } catch (MarkedYAMLException e) {
             throw refused(resource,
                     (e.getProblemMark() == null ? "" : "line " + (e.getProblemMark().getLine() + 1) + ": ")
@@ -68,6 +75,16 @@ final class ConfigurationFileLoader implements PropertySourceLoader {
         } catch (YAMLException e) {
             throw refused(resource, String.valueOf(e.getMessage()));
         }
+    }
+
+    /**
+     * Spring makes a property with an empty text of a map without entries, such as {@code security: {}}, and a service would
+     * refuse that property as unknown. It is the only kind of property that has no origin in the file.
+     */
+    private static PropertySource<?> withoutEmptyMaps(PropertySource<?> document) {
+        Map<String, Object> properties = new LinkedHashMap<>(((MapPropertySource) document).getSource());
+        properties.values().removeIf(value -> !(value instanceof OriginTrackedValue));
+        return new OriginTrackedMapPropertySource(document.getName(), Collections.unmodifiableMap(properties), true);
     }
 
     private static ConfigurationException refused(Resource resource, String why) {

@@ -10,17 +10,21 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.boot.env.PropertySourceLoader;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ByteArrayResource;
+import org.springframework.core.io.support.SpringFactoriesLoader;
 
 /** Commands read YAML by themselves: what they make of a text is what services make of it, or nothing. */
 class PlainYamlTests {
 
     private static Map<String, String> ofServices(String text) throws IOException {
         Map<String, String> values = new TreeMap<>();
-        for (PropertySource<?> source : new YamlPropertySourceLoader()
+        // The first loader is the one by which services read their files.
+        PropertySourceLoader loader =
+                SpringFactoriesLoader.forDefaultResourceLocation().load(PropertySourceLoader.class).getFirst();
+        for (PropertySource<?> source : loader
                 .load("test", new ByteArrayResource(text.getBytes(StandardCharsets.UTF_8)))) {
             for (String name : ((EnumerablePropertySource<?>) source).getPropertyNames()) {
                 values.put(name, String.valueOf(source.getProperty(name)));

@@ -66,6 +66,16 @@ class ConfigurationFileTests {
     }
 
     @Test
+    void anEmptyMapSetsNothing() throws IOException {
+        String text = "paxos:\n  cluster:\n    name: orders\n  security: {}\n  learner:\n    retention: {}\n";
+        StandardEnvironment environment = read("cluster.yml", text.getBytes(StandardCharsets.UTF_8));
+        assertThat(environment.containsProperty("paxos.security")).isFalse();
+        assertThat(PaxosEnvironment.bind(environment))
+                .isEqualTo(PaxosEnvironment.bind(read("other.yml",
+                        "paxos.cluster.name: orders\n".getBytes(StandardCharsets.UTF_8))));
+    }
+
+    @Test
     void whatCannotBeReadIsOneLineWithFileAndLine() throws IOException {
         refused("a.yml", "paxos:\n\tid: 1\n".getBytes(StandardCharsets.UTF_8), "line 2: found character '\\t(TAB)'");
         refused("b.yml", "paxos:\n  cluster:\n    name: k\u00f6ln\n".getBytes(StandardCharsets.ISO_8859_1),

@@ -191,6 +191,21 @@ class SubmitWebSocketTests {
         socket.abort();
     }
 
+    /**
+     * The server inflates a message into a buffer of 8 KB. Tomcat before 11.0.25 can lose the bytes that the last repetition of
+     * a message puts beyond the end of that buffer (its bug 70126).
+     */
+    @Test
+    void aCompressedFrameThatEndsJustBeyondABufferComesWhole() throws Exception {
+        try (CompressingWebSocket socket = new CompressingWebSocket(port, "/ws/submit")) {
+            for (int length = 8_100; length <= 8_500; length++) {
+                socket.sendBinary(frame(length, 1, length).array());
+                assertThat(submitted.poll(20, TimeUnit.SECONDS)).as("the value of %d bytes", length).isNotNull()
+                        .extracting(Submitted::values).isEqualTo(bytes("x".repeat(length)));
+            }
+        }
+    }
+
     @Test
     void withKeysEachValueHasOneOfItsNumber() throws Exception {
         WebSocket socket = open("?keys=feed");
