@@ -53,20 +53,28 @@ public final class DurableLearnerStore implements LearnerStore {
         LogTable open(Path directory, StoreIdentity identity) throws IOException;
     }
 
+    /**
+     * How soon after one commit the next may begin, unless much waits. Tests that make hundreds of commits shorten it.
+     *
+     * @param littleNanos while little waits
+     * @param gatheringNanos while more than little waits, which is left to become much: the engine writes much once, not twice
+     */
+    record Pace(long littleNanos, long gatheringNanos) {
+        static final Pace USUAL = new Pace(TimeUnit.MILLISECONDS.toNanos(50), TimeUnit.SECONDS.toNanos(1));
+    }
+
     private static final Logger log = LoggerFactory.getLogger(DurableLearnerStore.class);
-    /** A commit begins no sooner after the one before, unless much waits. */
-    private static final long PACE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long HURRY_BYTES = 4 << 20;
-    /** Where more than little waits by then, it is left to become much, which the engine writes once and not twice. */
     private static final long LITTLE_BYTES = 128 << 10;
-    private static final long GATHERING_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long GROUP_BYTES_MAX = 8 << 20;
+    private static final long TELL_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration CLOSE_MAX = Duration.ofSeconds(10);
 
     private final Path path;
     private final StoreIdentity fresh;
     private final TableOpener opener;
+    private final Pace pace;
     private final Retention retention;
     private final LongSupplier wallMillis;
     private final LongConsumer commitNanos;
@@ -107,11 +115,11 @@ public final class DurableLearnerStore implements LearnerStore {
      */
     public DurableLearnerStore(Path path, StoreIdentity fresh, Retention retention, LongSupplier wallMillis,
             LongConsumer commitNanos, @Nullable Continuation continuation) {
-        this(path, fresh, retention, wallMillis, commitNanos, continuation, RocksLogTable::open);
+        this(path, fresh, retention, wallMillis, commitNanos, continuation, RocksLogTable::open, Pace.USUAL);
     }
 
     DurableLearnerStore(Path path, StoreIdentity fresh, Retention retention, LongSupplier wallMillis,
-            LongConsumer commitNanos, @Nullable Continuation continuation, TableOpener opener) {
+            LongConsumer commitNanos, @Nullable Continuation continuation, TableOpener opener, Pace pace) {
         this.path = path;
         this.fresh = fresh;
         this.retention = retention;
@@ -119,6 +127,7 @@ public final class DurableLearnerStore implements LearnerStore {
         this.commitNanos = commitNanos;
         this.continuation = continuation;
         this.opener = opener;
+        this.pace = pace;
         thread.setDaemon(true);
     }
 
@@ -256,7 +265,7 @@ public final class DurableLearnerStore implements LearnerStore {
     }
 
     private void run() {
-        long begunNanos = System.nanoTime() - PACE_NANOS;
+        long begunNanos = System.nanoTime() - pace.littleNanos();
         while (true) {
             if (failure != null || handed.isEmpty()) {
                 if (ending) {
@@ -267,8 +276,8 @@ public final class DurableLearnerStore implements LearnerStore {
                 continue;
             }
             long waiting = handedBytes.get();
-            long waitNanos =
-                    begunNanos + (waiting < LITTLE_BYTES ? PACE_NANOS : GATHERING_NANOS) - System.nanoTime();
+            long paceNanos = waiting < LITTLE_BYTES ? pace.littleNanos() : pace.gatheringNanos();
+            long waitNanos = begunNanos + paceNanos - System.nanoTime();
             if (waitNanos > 0 && waiting < HURRY_BYTES && !ending) {
                 LockSupport.parkNanos(this, waitNanos);
                 continue;
@@ -283,7 +292,7 @@ public final class DurableLearnerStore implements LearnerStore {
         tell();
         idle = true;
         if ((failure != null || handed.isEmpty()) && !ending) {
-            LockSupport.parkNanos(this, isUntold() ? PACE_NANOS : IDLE_NANOS);
+            LockSupport.parkNanos(this, isUntold() ? TELL_AGAIN_NANOS : IDLE_NANOS);
         }
         idle = false;
     }

@@ -99,7 +99,7 @@ class DurableLearnerStoreTests {
                         throw new IOException("EIO");
                     }
                     return RocksLogTable.open(engine, identity);
-                });
+                }, DurableLearnerStore.Pace.USUAL);
 
         assertThatThrownBy(store::recover).isInstanceOf(StoreUnusableException.class).hasMessageContaining("EIO");
         assertThat(store.recover().since()).hasSize(5);
@@ -140,7 +140,7 @@ class DurableLearnerStoreTests {
     @Test
     void ofManySnapshotsTheNewestAndOthersSpreadOverTheLogAreKept() {
         Retention retention = new Retention(2_000, Long.MAX_VALUE, Long.MAX_VALUE);
-        try (StoreRig rig = StoreRig.open(directory(), retention)) {
+        try (StoreRig rig = StoreRig.openQuick(directory(), retention)) {
             for (int taken = 1; taken <= 500; taken++) {
                 rig.append(10, 1);
                 rig.snapshot();
@@ -234,7 +234,8 @@ class DurableLearnerStoreTests {
         int snapshotBytes = 100_000;
         long bytesMax = 1_000_000;
         List<Long> snapshots = new ArrayList<>();
-        try (StoreRig rig = StoreRig.open(directory(), new Retention(Long.MAX_VALUE, bytesMax, Long.MAX_VALUE))) {
+        Retention retention = new Retention(Long.MAX_VALUE, bytesMax, Long.MAX_VALUE);
+        try (StoreRig rig = StoreRig.openQuick(directory(), retention)) {
             for (int i = 0; i < 20; i++) {
                 rig.append(10, 10_000);
                 rig.store.snapshot(new LearnerSnapshot(rig.state.position(), StoreRig.LOG,

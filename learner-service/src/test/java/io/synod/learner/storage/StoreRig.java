@@ -6,6 +6,7 @@ import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.LogState;
 import io.synod.learner.Run;
 import io.synod.learner.StoreDamage;
+import io.synod.learner.storage.DurableLearnerStore.Pace;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
@@ -51,8 +52,8 @@ final class StoreRig implements StoreReports, AutoCloseable {
     private long snapshotAt;
 
     private StoreRig(Path directory, StoreIdentity identity, Retention retention,
-            DurableLearnerStore.TableOpener opener) {
-        store = new DurableLearnerStore(directory, identity, retention, () -> wallMillis, _ -> {}, null, opener);
+            DurableLearnerStore.TableOpener opener, Pace pace) {
+        store = new DurableLearnerStore(directory, identity, retention, () -> wallMillis, _ -> {}, null, opener, pace);
         try {
             recovered = store.recover();
             LearnerSnapshot snapshot = recovered.snapshot();
@@ -76,15 +77,21 @@ final class StoreRig implements StoreReports, AutoCloseable {
     }
 
     static StoreRig open(Path directory, Retention retention) {
-        return new StoreRig(directory, identity("test", 0), retention, RocksLogTable::open);
+        return new StoreRig(directory, identity("test", 0), retention, RocksLogTable::open, Pace.USUAL);
+    }
+
+    /** Opens a store that hardly waits between its commits, for tests that settle it again and again. */
+    static StoreRig openQuick(Path directory, Retention retention) {
+        long nanos = TimeUnit.MILLISECONDS.toNanos(2);
+        return new StoreRig(directory, identity("test", 0), retention, RocksLogTable::open, new Pace(nanos, nanos));
     }
 
     static StoreRig open(Path directory, StoreIdentity identity) {
-        return new StoreRig(directory, identity, ALL, RocksLogTable::open);
+        return new StoreRig(directory, identity, ALL, RocksLogTable::open, Pace.USUAL);
     }
 
     static StoreRig open(Path directory, DurableLearnerStore.TableOpener opener) {
-        return new StoreRig(directory, identity("test", 0), ALL, opener);
+        return new StoreRig(directory, identity("test", 0), ALL, opener, Pace.USUAL);
     }
 
     /** What is decided in an instance: an opening, and then values of which every third comes before its turn. */
