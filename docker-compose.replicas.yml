@@ -23,7 +23,6 @@ x-environment: &environment
 x-replica: &replica
   <<: *service
   image: synod-replica
-  build: {context: ., args: {SERVICE: replica}}
   depends_on:
     keys: {condition: service_completed_successfully}
 
@@ -45,6 +44,7 @@ services:
 
   replica-0:
     <<: *replica
+    build: {context: ., args: {SERVICE: replica}}
     environment: {<<: *environment, PAXOS_ID: "0"}
     ports: ["127.0.0.1:8500:8500"]
     volumes: ["replica-0:/var/lib/synod", "cluster-keys:/etc/synod/cluster:ro", "http-tokens:/etc/synod/http:ro"]
@@ -62,7 +62,6 @@ services:
   client-0:
     <<: *service
     image: synod-client
-    build: {context: ., args: {SERVICE: client}}
     environment: {<<: *environment, PAXOS_ID: "0", PAXOS_SECURITY_KEYFILE: /etc/synod/client/client.keys}
     ports: ["127.0.0.1:8900:8900"]
     volumes: ["client-keys:/etc/synod/client:ro", "http-tokens:/etc/synod/http:ro"]

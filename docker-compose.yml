@@ -7,6 +7,9 @@
 # Works with compose 1.29 and 2. Three replicas instead: docker-compose.replicas.yml. Ports are published on the loopback
 # interface only. Inside, services know each other by name in a network of their own. Datagrams are sealed with a key that is
 # made at the first start.
+#
+# One service builds each image, and the others of its kind only name it: Compose builds in parallel, and two builds of one
+# tag can fail with "already exists".
 
 x-service: &service
   restart: unless-stopped
@@ -30,21 +33,18 @@ x-environment: &environment
 x-acceptor: &acceptor
   <<: *service
   image: synod-acceptor
-  build: {context: ., args: {SERVICE: acceptor}}
   depends_on:
     keys: {condition: service_completed_successfully}
 
 x-proposer: &proposer
   <<: *service
   image: synod-proposer
-  build: {context: ., args: {SERVICE: proposer}}
   depends_on:
     keys: {condition: service_completed_successfully}
 
 x-learner: &learner
   <<: *service
   image: synod-learner
-  build: {context: ., args: {SERVICE: learner}}
   depends_on:
     keys: {condition: service_completed_successfully}
 
@@ -67,6 +67,7 @@ services:
   # The roles find each other in whatever order they start.
   acceptor-0:
     <<: *acceptor
+    build: {context: ., args: {SERVICE: acceptor}}
     environment: {<<: *environment, PAXOS_ID: "0"}
     ports: ["127.0.0.1:8700:8700"]
     volumes: ["acceptor-0:/var/lib/synod", "cluster-keys:/etc/synod/cluster:ro", "http-tokens:/etc/synod/http:ro"]
@@ -83,6 +84,7 @@ services:
 
   proposer-0:
     <<: *proposer
+    build: {context: ., args: {SERVICE: proposer}}
     environment: {<<: *environment, PAXOS_ID: "0"}
     ports: ["127.0.0.1:8600:8600"]
     volumes: ["cluster-keys:/etc/synod/cluster:ro", "http-tokens:/etc/synod/http:ro"]
@@ -94,6 +96,7 @@ services:
 
   learner-0:
     <<: *learner
+    build: {context: ., args: {SERVICE: learner}}
     environment: {<<: *environment, PAXOS_ID: "0"}
     ports: ["127.0.0.1:8800:8800"]
     volumes: ["learner-0:/var/lib/synod", "cluster-keys:/etc/synod/cluster:ro", "http-tokens:/etc/synod/http:ro"]
@@ -107,7 +110,6 @@ services:
   client-0:
     <<: *service
     image: synod-client
-    build: {context: ., args: {SERVICE: client}}
     environment: {<<: *environment, PAXOS_ID: "0", PAXOS_SECURITY_KEYFILE: /etc/synod/client/client.keys}
     ports: ["127.0.0.1:8900:8900"]
     volumes: ["client-keys:/etc/synod/client:ro", "http-tokens:/etc/synod/http:ro"]
