@@ -3,11 +3,12 @@
 #   docker build --build-arg SERVICE=acceptor -t synod-acceptor .      (or proposer, learner, client, replica)
 #
 # The first stage compiles from source and unpacks the archive that is installed elsewhere, so the five images share all but the last steps.
+# The tests give it a context that has the archive already; .dockerignore keeps that archive out of the context of a checkout.
 
 FROM maven:3.9.11-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
-RUN mvn -B -ntp -q -T 2 -DskipTests -Dsynod.archives=plain package -am -pl distribution \
+RUN { [ -d distribution/target ] || mvn -B -q -Pquick,release -Dsynod.archives=plain package -am -pl distribution; } \
     && mkdir -p /libraries/lib /programs \
     && tar -xzf distribution/target/synod-*.tar.gz -C /programs --strip-components=1 \
     && find /programs/lib -name '*.jar' ! -name 'synod-*' -exec mv -t /libraries/lib {} +

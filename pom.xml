@@ -75,9 +75,25 @@
     <!-- Eclipse JDT has its own parser, so it formats Java 25 while Maven itself runs on 17. -->
     <spotless.eclipse.version>4.40</spotless.eclipse.version>
 
+    <!-- Failsafe heeds only skipITs, and those who say -DskipTests want no system tests either. -->
+    <skipITs>${skipTests}</skipITs>
+    <skipTests>false</skipTests>
     <!-- So that -Dtest=Name -pl x -am does not fail in the modules that have no such test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-    <synod.test.jvm-args>-Xmx1g -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC -Duser.language=en</synod.test.jvm-args>
+    <!-- "plain" makes only the archive without a runtime; "all" also the archive with one, and the package for Debian. -->
+    <synod.archives>plain</synod.archives>
+    <!-- A bill of materials that an earlier release left among the classes may name other libraries than this build packs. -->
+    <synod.jar.excludes>META-INF/sbom/**</synod.jar.excludes>
+    <!-- The highest tier of the JVM that runs the linters: 1 is C1, 4 is C2. -->
+    <synod.lint.tier>1</synod.lint.tier>
+    <!-- Profiles turn these steps on and off by their phase. Maven does not even fetch the plugin of a step in no phase. -->
+    <synod.phase.bill-of-materials>none</synod.phase.bill-of-materials>
+    <synod.phase.documentation>none</synod.phase.documentation>
+    <synod.phase.lint>pre-integration-test</synod.phase.lint>
+    <synod.test.forks>1</synod.test.forks>
+    <!-- The unit tests of most modules end before C2 would pay, and it would take the processor from the module beside them. -->
+    <synod.test.jit-args>-XX:TieredStopAtLevel=1</synod.test.jit-args>
+    <synod.test.jvm-args>-Xms512m -Xmx1g -XX:+UseParallelGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC -Duser.language=en</synod.test.jvm-args>
     <uplot.version>1.6.24</uplot.version>
   </properties>
 
@@ -200,76 +216,107 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <configuration>
-            <fork>true</fork>
-            <showWarnings>true</showWarnings>
-            <failOnWarning>true</failOnWarning>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
-            <!--
-              Warnings are errors, of javac and of Error Prone alike. A check that is OFF below is one whose
-              advice this code base does not follow; one false alarm is silenced where it stands, by
-              @SuppressWarnings with a word of explanation.
-            -->
+            <!-- These apply where Maven runs on an older JDK and starts a javac, which ends before C2 would pay. -->
             <compilerArgs>
-              <arg>-Xlint:all,-classfile,-path,-processing,-requires-automatic,-serial,-this-escape</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* \
-                -Xep:NullAway:ERROR \
-                -XepOpt:NullAway:AnnotatedPackages=io.synod \
-                -XepOpt:NullAway:JSpecifyMode=true \
-                -XepOpt:NullAway:HandleTestAssertionLibraries=true \
-                -Xep:RemoveUnusedImports:WARN \
-                -Xep:WildcardImport:WARN \
-                -Xep:AddressSelection:OFF \
-                -Xep:AnnotateFormatMethod:OFF \
-                -Xep:ArrayRecordComponent:OFF \
-                -Xep:BadImport:OFF \
-                -Xep:EffectivelyPrivate:OFF \
-                -Xep:ImmutableEnumChecker:OFF \
-                -Xep:InlineMeSuggester:OFF \
-                -Xep:LabelledBreakTarget:OFF \
-                -Xep:MissingSummary:OFF \
-                -Xep:MixedMutabilityReturnType:OFF \
-                -Xep:OperatorPrecedence:OFF \
-                -Xep:StringSplitter:OFF \
-                -Xep:TypeParameterUnusedInFormals:OFF \
-                -Xep:UnnecessaryLambda:OFF \
-                -Xep:UnnecessaryParentheses:OFF</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-              <!-- Each javac ends before the optimizing compiler would pay. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-Xms256m</arg>
             </compilerArgs>
           </configuration>
+          <executions>
+            <!--
+              The linters take five times as long as the compiler, so they have a pass of their own, after the unit tests, over
+              main and test sources together. That pass keeps its own classes: what a build without linters has compiled never
+              counts as linted.
+            -->
+            <execution>
+              <id>lint</id>
+              <phase>${synod.phase.lint}</phase>
+              <goals>
+                <goal>testCompile</goal>
+              </goals>
+              <configuration>
+                <compileSourceRoots>
+                  <root>${project.build.sourceDirectory}</root>
+                  <root>${project.build.testSourceDirectory}</root>
+                </compileSourceRoots>
+                <outputDirectory>${project.build.directory}/linted-classes</outputDirectory>
+                <proc>none</proc>
+                <fork>true</fork>
+                <showWarnings>true</showWarnings>
+                <failOnWarning>true</failOnWarning>
+                <annotationProcessorPaths combine.self="override">
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${error-prone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+                <!--
+                  Warnings are errors, of javac and of Error Prone alike. A check that is OFF below is one whose
+                  advice this code base does not follow; one false alarm is silenced where it stands, by
+                  @SuppressWarnings with a word of explanation.
+                -->
+                <compilerArgs combine.self="override">
+                  <arg>-Xlint:all,-classfile,-path,-processing,-requires-automatic,-serial,-this-escape</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xplugin:ErrorProne \
+                    -Xep:NullAway:ERROR \
+                    -XepOpt:NullAway:AnnotatedPackages=io.synod \
+                    -XepOpt:NullAway:JSpecifyMode=true \
+                    -XepOpt:NullAway:HandleTestAssertionLibraries=true \
+                    -Xep:RemoveUnusedImports:WARN \
+                    -Xep:WildcardImport:WARN \
+                    -Xep:AddressSelection:OFF \
+                    -Xep:AnnotateFormatMethod:OFF \
+                    -Xep:ArrayRecordComponent:OFF \
+                    -Xep:BadImport:OFF \
+                    -Xep:EffectivelyPrivate:OFF \
+                    -Xep:ImmutableEnumChecker:OFF \
+                    -Xep:InlineMeSuggester:OFF \
+                    -Xep:LabelledBreakTarget:OFF \
+                    -Xep:MissingSummary:OFF \
+                    -Xep:MixedMutabilityReturnType:OFF \
+                    -Xep:OperatorPrecedence:OFF \
+                    -Xep:StringSplitter:OFF \
+                    -Xep:TypeParameterUnusedInFormals:OFF \
+                    -Xep:UnnecessaryLambda:OFF \
+                    -Xep:UnnecessaryParentheses:OFF</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                  <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+                  <arg>-J-XX:TieredStopAtLevel=${synod.lint.tier}</arg>
+                  <arg>-J-XX:FreqInlineSize=50</arg>
+                  <arg>-J-XX:InlineSmallCode=500</arg>
+                  <arg>-J-XX:MaxInlineLevel=6</arg>
+                  <arg>-J-XX:+UseSerialGC</arg>
+                  <arg>-J-Xms512m</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <configuration>
-            <forkCount>1</forkCount>
+            <forkCount>${synod.test.forks}</forkCount>
             <reuseForks>true</reuseForks>
-            <argLine>${synod.test.jvm-args}</argLine>
+            <argLine>${synod.test.jvm-args} ${synod.test.jit-args}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <includes>
               <include>**/*Tests.java</include>
@@ -301,6 +348,9 @@
                 <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
               </manifestEntries>
             </archive>
+            <excludes>
+              <exclude>${synod.jar.excludes}</exclude>
+            </excludes>
           </configuration>
           <executions>
             <!--
@@ -340,14 +390,14 @@
             </execution>
           </executions>
         </plugin>
-        <!-- What applications compile against comes with sources and documentation, by the time that it is installed. -->
+        <!-- In a release, what applications compile against comes with sources and Javadoc. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
           <executions>
             <execution>
               <id>sources</id>
-              <phase>verify</phase>
+              <phase>${synod.phase.documentation}</phase>
               <goals>
                 <goal>jar-no-fork</goal>
               </goals>
@@ -364,7 +414,7 @@
           <executions>
             <execution>
               <id>documentation</id>
-              <phase>verify</phase>
+              <phase>${synod.phase.documentation}</phase>
               <goals>
                 <goal>jar</goal>
               </goals>
@@ -383,7 +433,7 @@
             </execution>
             <execution>
               <id>bill-of-materials</id>
-              <phase>prepare-package</phase>
+              <phase>${synod.phase.bill-of-materials}</phase>
               <goals>
                 <goal>makeBom</goal>
               </goals>
@@ -492,6 +542,107 @@
   </build>
 
   <profiles>
+    <!-- Compiles and packages, and checks nothing: for the launcher, the images, and those who only want the library. -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <skipITs>true</skipITs>
+        <synod.phase.lint>none</synod.phase.lint>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>build-rules</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testResources</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format-check</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!--
+      This profile adds what a release has: all archives, sources and Javadoc of the library, and a bill of materials in each
+      service. Scripts make these by "mvn -DskipTests package" or "install", so that property implies this profile.
+    -->
+    <profile>
+      <id>release</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <synod.archives>all</synod.archives>
+        <synod.jar.excludes>nothing</synod.jar.excludes>
+        <synod.phase.bill-of-materials>prepare-package</synod.phase.bill-of-materials>
+        <synod.phase.documentation>verify</synod.phase.documentation>
+      </properties>
+    </profile>
+    <!--
+      The long tier: a release, with every test. Modules have their part of it in profiles of the same name. Naming an area by
+      -Dgroups implies it.
+    -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <modules>
+        <module>system-tests/boot-4.0</module>
+      </modules>
+      <properties>
+        <synod.archives>all</synod.archives>
+        <synod.jar.excludes>nothing</synod.jar.excludes>
+        <synod.phase.bill-of-materials>prepare-package</synod.phase.bill-of-materials>
+        <synod.phase.documentation>verify</synod.phase.documentation>
+      </properties>
+    </profile>
     <!-- For benchmarks/peers/run: nobody else needs the artifacts of the peers. -->
     <profile>
       <id>peers</id>

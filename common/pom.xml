@@ -13,6 +13,12 @@
   <name>Synod common</name>
   <description>The shared protocol module: messages, codec, roles, event loop and UDP, on the JDK alone</description>
 
+  <properties>
+    <!-- All other modules wait for this one, so a core is free for C2 and for a second JVM of tests. -->
+    <synod.lint.tier>4</synod.lint.tier>
+    <synod.test.forks>2</synod.test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

@@ -17,8 +17,6 @@
     <!-- Where nothing is compiled there is nothing that could make them. -->
     <exec.skip>${maven.main.skip}</exec.skip>
     <maven.install.skip>true</maven.install.skip>
-    <!-- "plain" makes only the archive without a runtime, as the images do. -->
-    <synod.archives>all</synod.archives>
     <synod.java>java</synod.java>
   </properties>
 

@@ -13,6 +13,13 @@
   <name>Synod simulation</name>
   <description>Deterministic simulation of whole clusters: virtual network, clock and disk, and checkers</description>
 
+  <properties>
+    <!-- The share of their seeds that tests of the genuine roles run. Mutants and seeds that once failed always run in full. -->
+    <synod.simulation.percent>5</synod.simulation.percent>
+    <!-- These tests compute for long enough that C2 pays, if it inlines as little as it does in the services. -->
+    <synod.test.jit-args>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</synod.test.jit-args>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.synod</groupId>
@@ -26,6 +33,15 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <synod.simulation.percent>${synod.simulation.percent}</synod.simulation.percent>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -46,4 +62,13 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>long</id>
+      <properties>
+        <synod.simulation.percent>100</synod.simulation.percent>
+      </properties>
+    </profile>
+  </profiles>
 </project>

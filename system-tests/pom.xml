@@ -16,13 +16,24 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <kubernetes-model.version>7.4.0</kubernetes-model.version>
+    <!-- No other module is built beside this one, so a core is free for C2 and for a second JVM of unit tests. -->
+    <synod.lint.tier>4</synod.lint.tier>
+    <synod.test.forks>2</synod.test.forks>
+    <!-- Whether the images compile the sources once more, as for users, or take the archive of this build. -->
+    <synod.images.compile>false</synod.images.compile>
+    <!-- The tags of the system tests that run, as an expression of JUnit; empty for all. The class Tags lists them. -->
+    <synod.tags>main-path</synod.tags>
+    <groups/>
   </properties>
 
   <dependencies>
-    <!-- For the build order alone: the tests run the packaged jars and see none of their classes. -->
+    <!--
+      For the build order alone. The tests run what these modules and the services before them have packaged, and they come
+      last, since a compiler beside them would take the processors from their clusters.
+    -->
     <dependency>
       <groupId>io.synod</groupId>
-      <artifactId>synod-acceptor-service</artifactId>
+      <artifactId>synod-distribution</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
@@ -35,7 +46,7 @@
     </dependency>
     <dependency>
       <groupId>io.synod</groupId>
-      <artifactId>synod-proposer-service</artifactId>
+      <artifactId>synod-benchmarks</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
@@ -48,7 +59,7 @@
     </dependency>
     <dependency>
       <groupId>io.synod</groupId>
-      <artifactId>synod-learner-service</artifactId>
+      <artifactId>synod-example-ledger</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
@@ -61,20 +72,7 @@
     </dependency>
     <dependency>
       <groupId>io.synod</groupId>
-      <artifactId>synod-replica-service</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.synod</groupId>
-      <artifactId>synod-client-service</artifactId>
+      <artifactId>synod-example-kv</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
@@ -186,34 +184,17 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- Who installs wants the library: tests of whole processes are for "mvn verify". -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>not-to-install</id>
-            <phase>initialize</phase>
-            <goals>
-              <goal>regex-property</goal>
-            </goals>
-            <configuration>
-              <name>skipITs</name>
-              <value>goals ${session.goals}</value>
-              <regex>.*\binstall\b.*</regex>
-              <replacement>true</replacement>
-              <failIfNoMatch>false</failIfNoMatch>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <groups>${synod.tags}</groups>
+          <!-- Tags that no test has are an error, not a build that passes without a test. -->
+          <failIfNoTests>true</failIfNoTests>
           <systemPropertyVariables>
             <synod.root>${maven.multiModuleProjectDirectory}</synod.root>
             <synod.version>${project.version}</synod.version>
+            <synod.images.compile>${synod.images.compile}</synod.images.compile>
           </systemPropertyVariables>
           <environmentVariables>
             <!-- Testcontainers needs no helper images: the tests remove what they start. -->
@@ -232,4 +213,31 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <properties>
+        <synod.images.compile>true</synod.images.compile>
+        <synod.tags>${groups}</synod.tags>
+      </properties>
+    </profile>
+    <!-- A test that is named by -Dit.test runs, whichever tier it belongs to. -->
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <synod.tags>${groups}</synod.tags>
+      </properties>
+    </profile>
+  </profiles>
 </project>

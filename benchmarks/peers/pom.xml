@@ -21,6 +21,8 @@
     <jetcd.version>0.8.6</jetcd.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <maven.install.skip>true</maven.install.skip>
+    <!-- Only the script "run" builds this module, up to its package, so the linters come before that. -->
+    <synod.phase.lint>prepare-package</synod.phase.lint>
   </properties>
 
   <dependencyManagement>

@@ -2,6 +2,8 @@ package io.synod.distribution;
 
 import io.synod.cli.CompletionCommand;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Locale;
@@ -22,6 +24,7 @@ public final class Distribution {
         Path target = root.resolve("distribution/target");
         Path work = target.resolve("content");
         JavaRuntime.delete(work);
+        deleteArchives(target);
 
         Content programs = new Content(work.resolve("programs"));
         Programs.add(root, version, programs);
@@ -32,6 +35,15 @@ public final class Distribution {
             makeForPlatform(root, version, programs, target);
         }
         JavaRuntime.delete(work);
+    }
+
+    /** An archive that an earlier build made, and this one does not, would pass for one of the present sources. */
+    private static void deleteArchives(Path target) throws IOException {
+        try (DirectoryStream<Path> archives = Files.newDirectoryStream(target, "synod*.{tar.gz,deb}")) {
+            for (Path archive : archives) {
+                Files.delete(archive);
+            }
+        }
     }
 
     /** What brings a runtime, and so is for the platform of this build alone. */

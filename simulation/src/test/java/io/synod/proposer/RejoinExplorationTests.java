@@ -6,6 +6,7 @@ import io.synod.acceptor.AcceptorMutants;
 import io.synod.protocol.StorageId;
 import io.synod.role.Invariant;
 import io.synod.simulation.Roles;
+import io.synod.simulation.Seeds;
 import io.synod.simulation.check.Failure;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class RejoinExplorationTests {
 
-    private static final int SCHEDULES = 40_000;
+    private static final int SCHEDULES = Seeds.shareOf(40_000);
     private static final ProposerRules GENUINE = new ProposerRules();
 
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Who belongs to the cluster changes again and again, while all else goes wrong too. */
 class MembersTests {
 
-    private static final int SEEDS = 60;
+    private static final int SEEDS = Seeds.shareOf(60);
     private static final int MUTANT_SEEDS_MAX = 200;
 
     @Test

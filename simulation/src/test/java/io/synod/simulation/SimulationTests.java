@@ -16,15 +16,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class SimulationTests {
 
-    /** How many seeds a build runs. */
-    private static final int SEEDS = Integer.getInteger("synod.simulation.seeds", 1_000);
-    private static final int TIGHT_SEEDS = 150;
-    private static final int FULL_SEEDS = 40;
-    private static final int STORES_SEEDS = 60;
-    private static final int RECOVERIES_SEEDS = 100;
+    private static final int SEEDS = Seeds.shareOf(1_000);
+    private static final int TIGHT_SEEDS = Seeds.shareOf(150);
+    private static final int FULL_SEEDS = Seeds.shareOf(40);
+    private static final int STORES_SEEDS = Seeds.shareOf(60);
+    private static final int RECOVERIES_SEEDS = Seeds.shareOf(100);
 
     @Test
-    void nothingGoesWrongInAThousandClusters() {
+    void nothingGoesWrongInClustersOfEveryKind() {
         Totals totals = SeedRunner.broad().run(1, SEEDS, result -> {});
 
         System.out.println(totals.describe());
@@ -79,7 +78,7 @@ class SimulationTests {
     @ParameterizedTest
     @EnumSource(Mix.class)
     void theSameSeedGivesTheSameTrace(Mix mix) {
-        for (long seed = 1; seed <= 3; seed++) {
+        for (long seed = 1; seed <= (Seeds.areAllRun() ? 3 : 1); seed++) {
             Options options = Options.draw(seed, mix);
             Result first = Simulation.run(options);
             Result second = Simulation.run(options);

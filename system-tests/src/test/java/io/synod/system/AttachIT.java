@@ -9,10 +9,12 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applications attached from outside see each value once and in order, whatever cuts them off (rule S8, fault F22). */
+@Tag(Tags.API)
 class AttachIT {
 
     private static final int VALUES = 100_000;
@@ -23,6 +25,7 @@ class AttachIT {
     private Path directory;
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void f22AClientThatIsCutOffAndWhoseLearnerRestartsSeesEachValueOnceInOrder() {
         try (ProcessCluster cluster = ProcessCluster.up(directory)) {
             Feed feed = Feed.start(cluster.synod());

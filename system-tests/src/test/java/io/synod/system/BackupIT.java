@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log outlives its cluster: by a backup, and when a quorum of acceptors is lost, by what learners have. */
+@Tag(Tags.STORAGE)
 class BackupIT {
 
     private static final int REFUSED = 3;

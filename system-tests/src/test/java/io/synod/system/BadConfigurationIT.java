@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A service that is configured wrongly does not start, and says why in one line that names the property. */
+@Tag(Tags.INSTALL)
 class BadConfigurationIT {
 
     private static final int START_SECONDS_MAX = 60;
@@ -82,7 +84,7 @@ class BadConfigurationIT {
     void aStoreInUseIsNamedWithItsHolderAndAForeignOneWithItsOwner() throws IOException, InterruptedException {
         String store = directory.resolve("data").resolve("store").resolve("acceptor-0").toString();
         String property = "--paxos.acceptor.data-directory=" + store;
-        try (ProcessCluster cluster = ProcessCluster.up(directory)) {
+        try (ProcessCluster cluster = ProcessCluster.up(directory, "--acceptors", "1")) {
             assertThat(assertRefused(start(Map.of(), "acceptor", property), "paxos.acceptor.data-directory"))
                     .endsWith(" is '" + store + "', which another process uses (process " + cluster.pid("acceptor-0")
                             + "): stop it, or set another directory");

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The console in a real browser, on a real cluster: it shows what is submitted, says what is down, and recovers. With the
  * system property {@code synod.screenshots} it leaves pictures of its states in that directory.
  */
+@Tag(Tags.CONSOLE)
 class ConsoleIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);

@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo shows what it promises and leaves nothing behind, also when it is interrupted. */
+@Tag(Tags.INSTALL)
 class DemoIT {
 
     @TempDir
@@ -37,7 +39,7 @@ class DemoIT {
     }
 
     private Synod synod() {
-        return new Synod(directory, Map.of("SYNOD_CLI_JAVA_OPTS", "-Djava.io.tmpdir=" + directory));
+        return Synod.asShipped(directory, Map.of("SYNOD_CLI_JAVA_OPTS", "-Djava.io.tmpdir=" + directory));
     }
 
     private void assertNothingIsLeft() throws IOException {

@@ -3,7 +3,6 @@ package io.synod.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
  * What the services bring along, by the bill of materials (CycloneDX) in each jar: it names every library there, and each has
  * a licence that is known here. Leaves a list of them in {@code system-tests/target/dependencies.md}.
  */
+@Tag(Tags.INSTALL)
 class DependenciesIT {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -79,9 +80,10 @@ class DependenciesIT {
     }
 
     private static JsonNode bill(String service) throws IOException {
-        try (JarFile jar = new JarFile(Synod.executableJar(service).toFile());
-                InputStream in = jar.getInputStream(jar.getEntry(BILL))) {
-            return JSON.readTree(in.readAllBytes());
+        try (JarFile jar = new JarFile(Synod.executableJar(service).toFile())) {
+            JarEntry bill = jar.getJarEntry(BILL);
+            assertThat(bill).as("the bill of materials of the %s, which -Plong makes", service).isNotNull();
+            return JSON.readTree(jar.getInputStream(bill).readAllBytes());
         }
     }
 

@@ -10,38 +10,56 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The archive as its users have it: unpacked in an empty folder, by a user without anything of the sources. */
+@Tag(Tags.INSTALL)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DistributionIT {
 
     private static final Duration UNPACKED_MAX = Duration.ofMinutes(1);
     private static final long BYTES_MAX = 130_000_000;
 
+    /** The tests share one unpacked archive and its cache, since the first start from a new place prepares for half a minute. */
+    @TempDir
+    private static Path home;
+
+    private static Path unpacked;
+
     @TempDir
     private Path temporary;
 
-    private Path unpack() throws IOException {
-        Path folder = Files.createDirectories(temporary.resolve("an empty folder"));
+    @BeforeAll
+    static void install() throws IOException {
+        unpacked = Files.createDirectory(home.resolve("an empty folder"));
+        unpack();
+    }
+
+    private static void unpack() {
         Path archive = Synod.archive(".tar.gz");
         Commands.Ended tar = Commands.run(UNPACKED_MAX,
-                List.of("tar", "-xzf", archive.toString(), "-C", folder.toString(), "--strip-components=1"));
+                List.of("tar", "-xzf", archive.toString(), "-C", unpacked.toString(), "--strip-components=1"));
         assertThat(tar.exit()).as(tar.output()).isZero();
-        return folder;
     }
 
-    private Synod synod(Path unpacked) throws IOException {
-        return new Synod(unpacked.resolve("bin/synod"), Files.createDirectories(temporary.resolve("work")),
-                Map.of("JAVA_HOME", System.getProperty("java.home"), "HOME", temporary.toString(),
-                        "XDG_CACHE_HOME", temporary.resolve("cache").toString()));
+    private Synod synod() throws IOException {
+        return Synod.asShipped(unpacked.resolve("bin/synod"), Files.createDirectories(temporary.resolve("work")),
+                Map.of("JAVA_HOME", System.getProperty("java.home"), "HOME", home.toString(),
+                        "XDG_CACHE_HOME", home.resolve("cache").toString()));
     }
 
+    /** This test comes first, so that the demo is the first command of a new installation. */
     @Test
+    @Order(1)
     void itRunsEveryCommandWhereverItIsUnpacked() throws IOException {
         assertThat(Files.size(Synod.archive(".tar.gz"))).isLessThan(BYTES_MAX);
-        Path unpacked = unpack();
-        Synod synod = synod(unpacked);
+        Synod synod = synod();
         Synod.Result demo = synod.run(Duration.ofMinutes(3), "demo", "--load-seconds", "1").requireOk();
         assertThat(demo.out()).contains("All went as it should");
         assertThat(synod.run("version").requireOk().out()).startsWith("synod ").doesNotContain("development");
@@ -55,8 +73,7 @@ class DistributionIT {
 
     @Test
     void aVersionThatIsUnpackedOverAnotherGoesOnWithItsData() throws IOException {
-        Path unpacked = unpack();
-        try (ProcessCluster cluster = ProcessCluster.up(synod(unpacked))) {
+        try (ProcessCluster cluster = ProcessCluster.up(synod())) {
             cluster.synod().run("submit", "before").requireOk();
         }
         // What an earlier version needed, and this one does not: on no class path any more, it harms nobody.
@@ -64,7 +81,7 @@ class DistributionIT {
             Files.writeString(unpacked.resolve("lib").resolve(left), "no jar");
         }
         unpack();
-        Synod synod = synod(unpacked);
+        Synod synod = synod();
         synod.run("up").requireOk();
         try {
             synod.run("submit", "after").requireOk();
@@ -78,7 +95,6 @@ class DistributionIT {
     @Test
     void systemdUnderstandsTheUnit() throws IOException {
         assumeTrue(Commands.exists("systemd-analyze"));
-        Path unpacked = unpack();
         String unit = Files.readString(unpacked.resolve("systemd/synod@.service"));
         Path instance = Files.writeString(temporary.resolve("synod@acceptor-0.service"),
                 unit.replace("/usr/bin/synod", "/bin/sh"));
@@ -89,7 +105,7 @@ class DistributionIT {
 
     @Test
     void theScriptCompletesCommandsAndOptions() throws IOException {
-        String script = synod(unpack()).run("completion").requireOk().out();
+        String script = synod().run("completion").requireOk().out();
         Path file = Files.writeString(temporary.resolve("completion"), script);
         Commands.Ended completed = Commands.run(UNPACKED_MAX, List.of("bash", "-c",
                 "source '" + file + "'; COMP_WORDS=(synod submit --dead); COMP_CWORD=2; "

@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Acceptors with a store on disk come back as those that they were (rules S1, S2, S10). */
+@Tag(Tags.STORAGE)
 class DurableRestartIT {
 
     private static final int LINES = 12_000;
@@ -81,6 +83,7 @@ class DurableRestartIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void soItIsWhenTheyAreReplicas() {
         List<String> replicas = List.of("replica-0", "replica-1", "replica-2");
         killAllAndGoOn(replicas, replicas, "--replicas", "3");

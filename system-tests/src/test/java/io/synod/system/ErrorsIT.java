@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -34,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Provokes every error that the description of the API lists, on a real cluster: each is a problem of the type that the
  * description shows, and names what was wrong. One that is described and not provoked here fails the test.
  */
+@Tag(Tags.API)
 class ErrorsIT {
 
     private static final JsonMapper JSON = new JsonMapper();

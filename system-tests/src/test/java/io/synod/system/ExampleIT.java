@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.testing.SynodCluster;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The example of {@code testing/README.md}: what the test of an application may look like. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag(Tags.CONTAINERS)
+@Tag(Tags.MAIN_PATH)
 class ExampleIT {
 
     @Test

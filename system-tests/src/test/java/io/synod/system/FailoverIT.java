@@ -6,10 +6,15 @@ import io.synod.cli.torture.DatagramDrop;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leader that is gone, halted or cut off is replaced, and does no harm when it comes back (F10, rules S7, S8, L1). */
+@Tag(Tags.FAULTS)
 class FailoverIT {
 
     private static final Duration SOON = Duration.ofSeconds(20);
@@ -20,64 +25,6 @@ class FailoverIT {
 
     @TempDir
     private Path directory;
-
-    @Test
-    void aLeaderThatIsHaltedAndResumedDoesNoHarmAndYields() {
-        try (ProcessCluster cluster = ProcessCluster.up(directory, "--proposers", "2", "--learners", "2")) {
-            Feed feed = Feed.start(cluster.synod());
-            String former = cluster.leader(PROPOSERS);
-            String other = other(PROPOSERS, former);
-            write(cluster, feed);
-            cluster.signal(former, "STOP");
-            // Its datagrams wait in its socket, and it believes that it leads, until it looks at the time again.
-            write(cluster, feed);
-            assertThat(cluster.leader(List.of(other))).isEqualTo(other);
-            cluster.signal(former, "CONT");
-            awaitFollower(cluster, former);
-            write(cluster, feed);
-            assertThat(cluster.leader(List.of(other))).isEqualTo(other);
-            requireAll(cluster, feed);
-        }
-    }
-
-    @Test
-    void aLeaderThatHearsNobodyStepsDownAndTheOtherLeads() {
-        Requirement.FIREWALL.orSkip(getClass(), DatagramDrop.isPossible());
-        try (ProcessCluster cluster = ProcessCluster.up(directory, "--proposers", "2", "--learners", "2")) {
-            Feed feed = Feed.start(cluster.synod());
-            String former = cluster.leader(PROPOSERS);
-            String other = other(PROPOSERS, former);
-            write(cluster, feed);
-            try (DatagramDrop cut = DatagramDrop.to(cluster.udpPort(former))) {
-                // Acceptors still hear its heartbeats: nobody else may lead before it has given up by itself.
-                awaitFollower(cluster, former);
-                write(cluster, feed);
-                assertThat(cluster.leader(List.of(other))).isEqualTo(other);
-                assertThat(cut.dropped()).isPositive();
-            }
-            write(cluster, feed);
-            requireAll(cluster, feed);
-        }
-    }
-
-    @Test
-    void aLeaderThatNobodyHearsIsReplacedAndYields() {
-        Requirement.FIREWALL.orSkip(getClass(), DatagramDrop.isPossible());
-        try (ProcessCluster cluster = ProcessCluster.up(directory, "--proposers", "2", "--learners", "2")) {
-            Feed feed = Feed.start(cluster.synod());
-            String former = cluster.leader(PROPOSERS);
-            String other = other(PROPOSERS, former);
-            write(cluster, feed);
-            try (DatagramDrop cut = DatagramDrop.from(cluster.udpPort(former))) {
-                assertThat(cluster.leader(List.of(other))).isEqualTo(other);
-                awaitFollower(cluster, former);
-                write(cluster, feed);
-                assertThat(cut.dropped()).isPositive();
-            }
-            write(cluster, feed);
-            requireAll(cluster, feed);
-        }
-    }
 
     /** Acceptors that are halted are missed by all proposers at once, which all ask for leadership when they come back. */
     @Test
@@ -99,6 +46,81 @@ class FailoverIT {
             }
             assertThat(cluster.leader(List.of(leader))).isEqualTo(leader);
             assertThat(round(cluster, leader)).as("one leadership serves all of the load").isEqualTo(round);
+            requireAll(cluster, feed);
+        }
+    }
+
+    /** Each of these tests heals what it broke, so they share a cluster. */
+    @Nested
+    class OfTwoProposers {
+
+        @TempDir
+        private static Path shared;
+
+        private static ProcessCluster cluster;
+
+        @BeforeAll
+        static void start() {
+            cluster = ProcessCluster.up(shared, "--proposers", "2", "--learners", "2");
+        }
+
+        @AfterAll
+        static void stop() {
+            cluster.close();
+        }
+
+        @Test
+        void aLeaderThatIsHaltedAndResumedDoesNoHarmAndYields() {
+            Feed feed = Feed.continuing(cluster);
+            String former = cluster.leader(PROPOSERS);
+            String other = other(PROPOSERS, former);
+            write(cluster, feed);
+            cluster.signal(former, "STOP");
+            try {
+                // Its datagrams wait in its socket, and it believes that it leads, until it looks at the time again.
+                write(cluster, feed);
+                assertThat(cluster.leader(List.of(other))).isEqualTo(other);
+            } finally {
+                cluster.signal(former, "CONT");
+            }
+            awaitFollower(cluster, former);
+            write(cluster, feed);
+            assertThat(cluster.leader(List.of(other))).isEqualTo(other);
+            requireAll(cluster, feed);
+        }
+
+        @Test
+        void aLeaderThatHearsNobodyStepsDownAndTheOtherLeads() {
+            Requirement.FIREWALL.orSkip(getClass(), DatagramDrop.isPossible());
+            Feed feed = Feed.continuing(cluster);
+            String former = cluster.leader(PROPOSERS);
+            String other = other(PROPOSERS, former);
+            write(cluster, feed);
+            try (DatagramDrop cut = DatagramDrop.to(cluster.udpPort(former))) {
+                // Acceptors still hear its heartbeats: nobody else may lead before it has given up by itself.
+                awaitFollower(cluster, former);
+                write(cluster, feed);
+                assertThat(cluster.leader(List.of(other))).isEqualTo(other);
+                assertThat(cut.dropped()).isPositive();
+            }
+            write(cluster, feed);
+            requireAll(cluster, feed);
+        }
+
+        @Test
+        void aLeaderThatNobodyHearsIsReplacedAndYields() {
+            Requirement.FIREWALL.orSkip(getClass(), DatagramDrop.isPossible());
+            Feed feed = Feed.continuing(cluster);
+            String former = cluster.leader(PROPOSERS);
+            String other = other(PROPOSERS, former);
+            write(cluster, feed);
+            try (DatagramDrop cut = DatagramDrop.from(cluster.udpPort(former))) {
+                assertThat(cluster.leader(List.of(other))).isEqualTo(other);
+                awaitFollower(cluster, former);
+                write(cluster, feed);
+                assertThat(cut.dropped()).isPositive();
+            }
+            write(cluster, feed);
             requireAll(cluster, feed);
         }
     }

@@ -28,6 +28,13 @@ final class Feed {
         return new Feed(synod.startWithPipe(arguments));
     }
 
+    /** Starts a feed whose lines follow those that the feeds before it, which have ended, put into a shared cluster. */
+    static Feed continuing(ProcessCluster cluster) {
+        Feed feed = start(cluster.synod());
+        feed.lines = Math.toIntExact(cluster.valuesDelivered("learner-0"));
+        return feed;
+    }
+
     /** Writes the next lines; waits while the command takes no more. */
     void write(int count) {
         StringBuilder text = new StringBuilder();

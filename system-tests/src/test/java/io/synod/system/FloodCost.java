@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -50,7 +51,8 @@ final class FloodCost {
         int rounds = Integer.parseInt(args[0]);
         Duration turn = Duration.ofSeconds(Integer.parseInt(args[1]));
         Path directory = Files.createTempDirectory("synod-flood-cost");
-        try (ProcessCluster cluster = ProcessCluster.up(directory, Arrays.copyOfRange(args, 2, args.length));
+        try (ProcessCluster cluster =
+                ProcessCluster.up(Synod.asShipped(directory, Map.of()), Arrays.copyOfRange(args, 2, args.length));
                 DatagramSocket unread = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             new FloodCost(cluster, turn).run(rounds, unread.getLocalPort());
         }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * random twenty times, go on by instance and index, and end with each value once and in order (rule S8, fault F22). Others submit,
  * are cut off as often, and have each value in the log once.
  */
+@Tag(Tags.API)
 class ForeignClientsIT {
 
     private static final int VALUES = 100_000;

@@ -16,11 +16,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Datagrams that are not to be acted on are counted by reason and change nothing (rule S11, F15, F16). */
+@Tag(Tags.SECURITY)
 class HostileDatagramsIT {
 
     private static final int DATAGRAMS = 100_000;
@@ -55,8 +57,8 @@ class HostileDatagramsIT {
 
     @Test
     void hostileDatagramsUnderLoadAreCountedAndChangeNothing() {
-        try (ProcessCluster cluster = ProcessCluster.up(directory, "--plain", "--proposers", "2", "--learners",
-                "2")) {
+        Synod synod = Synod.asShipped(directory, Map.of());
+        try (ProcessCluster cluster = ProcessCluster.up(synod, "--plain", "--proposers", "2", "--learners", "2")) {
             List<byte[]> good = Relays.recordASubmit(cluster);
             String leader = cluster.leader(List.of("proposer-0", "proposer-1"));
             JsonNode ballot = cluster.role(leader, "proposer").path("ballot");
@@ -113,7 +115,8 @@ class HostileDatagramsIT {
     /** Without the key nothing that is recorded, changed or made up opens, however much of it comes. */
     @Test
     void aFloodOfHostileDatagramsChangesNothingInASealedCluster() {
-        try (ProcessCluster cluster = ProcessCluster.up(directory, "--proposers", "2", "--learners", "2");
+        Synod synod = Synod.asShipped(directory, Map.of());
+        try (ProcessCluster cluster = ProcessCluster.up(synod, "--proposers", "2", "--learners", "2");
                 Relays relays = new Relays(cluster)) {
             // A client that stays speaks through relays, too.
             try (LoneService _ = relayedAcceptor(cluster, relays)) {

@@ -19,11 +19,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A cluster that all hosts reach over HTTP, and that lets only those do something who have a token. What it tries it finds by itself. */
+@Tag(Tags.SECURITY)
 class HttpGuardIT {
 
     private static final List<String> SERVICES =

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster whose HTTP is encrypted, with the certificates that {@code docs/keys-and-tokens.md} says how to make. */
+@Tag(Tags.SECURITY)
 class HttpTlsIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

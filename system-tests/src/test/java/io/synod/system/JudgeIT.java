@@ -11,10 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the console says of clusters made up here, so that each of its verdicts is tried, and the worst comes first. */
+@Tag(Tags.CONSOLE)
 class JudgeIT {
 
     private static final Path FILE =

@@ -12,11 +12,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** The cluster's key is rotated under load, with an acceptor down in the middle of it: nothing is lost, and nothing stands still. */
+@Tag(Tags.SECURITY)
 class KeyRotationIT {
 
     private static final Duration SOON = Duration.ofSeconds(20);

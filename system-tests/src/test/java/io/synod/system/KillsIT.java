@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Lines from one submitter arrive once each and in order, whoever is killed meanwhile; acceptors remember in memory (rules S7, S8, S10, L1). */
+@Tag(Tags.FAULTS)
 class KillsIT {
 
     private static final int LINES = 20_000;
@@ -19,6 +21,7 @@ class KillsIT {
     private Path directory;
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void killingTheLeaderAndAnAcceptorLosesAndDoublesNothing() {
         try (ProcessCluster cluster =
                 ProcessCluster.up(directory, "--memory", "--acceptors", "3", "--proposers", "2", "--learners", "2")) {

@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Learners that come after acceptors have trimmed what they need (F20), and those that come back with what they kept. */
+@Tag(Tags.MEMBERS)
 class LateLearnerIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a person meets who starts, watches and stops a cluster. */
+@Tag(Tags.INSTALL)
 class LauncherIT {
 
     @TempDir
@@ -26,7 +28,7 @@ class LauncherIT {
     void aClusterGoesUpIsWatchedMendedAndLeavesNothingBehind() throws IOException {
         Path directory = Files.createDirectory(temporary.resolve("a directory with blanks"));
         List<ProcessHandle> processes;
-        try (ProcessCluster cluster = ProcessCluster.up(directory)) {
+        try (ProcessCluster cluster = ProcessCluster.up(Synod.asShipped(directory, Map.of()))) {
             Synod synod = cluster.synod();
             assertThat(cluster.services())
                     .containsExactly("acceptor-0", "acceptor-1", "acceptor-2", "client-0", "learner-0", "proposer-0");

@@ -128,6 +128,13 @@ class LauncherScriptTests {
     }
 
     @Test
+    void theBuildForAStartIsTheQuickOneOfTheServicesAlone() throws Exception {
+        ok("'my synod/synod' up");
+
+        assertThat(notes("maven")).isEqualTo("-o -B -Pquick package -pl " + MODULES.replace(' ', ',') + " -am\n");
+    }
+
+    @Test
     void onlyWhatStartsAClusterBuilds() throws Exception {
         Result early = run("'my synod/synod' status");
         assertThat(early.exit()).isEqualTo(1);

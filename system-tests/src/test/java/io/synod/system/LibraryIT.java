@@ -33,11 +33,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The library of applications against a cluster of real processes. */
+@Tag(Tags.LIBRARY)
+@Tag(Tags.MAIN_PATH)
 class LibraryIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);

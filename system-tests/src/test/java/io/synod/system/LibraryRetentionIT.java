@@ -20,12 +20,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The library where learner 0 has dropped the beginning of the log, and learner 1 has all of it. */
 @Timeout(120)
+@Tag(Tags.LIBRARY)
 class LibraryRetentionIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

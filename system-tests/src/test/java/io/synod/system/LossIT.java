@@ -6,10 +6,13 @@ import io.synod.cli.torture.DatagramDrop;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A fifth of the datagrams to the acceptors is lost: nothing is lost or doubled, and nothing stalls for a second (F11). */
+@Tag(Tags.FAULTS)
 class LossIT {
 
     private static final Duration LOAD = Duration.ofSeconds(8);
@@ -22,7 +25,8 @@ class LossIT {
     @Test
     void lossSlowsButNeitherLosesNorDoublesNorStalls() {
         Requirement.FIREWALL.orSkip(getClass(), DatagramDrop.isPossible());
-        try (ProcessCluster cluster = ProcessCluster.up(directory, "--proposers", "2", "--learners", "2");
+        Synod synod = Synod.asShipped(directory, Map.of());
+        try (ProcessCluster cluster = ProcessCluster.up(synod, "--proposers", "2", "--learners", "2");
                 DatagramDrop loss =
                         DatagramDrop.toPorts(cluster.udpPorts("acceptor-0", "acceptor-1", "acceptor-2"), 0.2)) {
             Feed feed = Feed.start(cluster.synod(), "-o", "512");

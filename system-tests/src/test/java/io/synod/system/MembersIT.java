@@ -7,10 +7,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who belongs to a cluster changes while it works, by commands alone. */
+@Tag(Tags.MEMBERS)
 class MembersIT {
 
     private static final int CHUNK = 300;

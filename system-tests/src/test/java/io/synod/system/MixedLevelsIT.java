@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Builds of neighbouring protocol levels in one cluster (rules M17, M18): this one, which speaks level 2, and this one with a level more,
  * which has a further field, message and kind of entry.
  */
+@Tag(Tags.MEMBERS)
 class MixedLevelsIT {
 
     private static final int CHUNK = 500;

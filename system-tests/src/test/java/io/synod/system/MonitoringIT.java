@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -24,6 +25,8 @@ import tools.jackson.databind.JsonNode;
  * Dashboards and alert rules: well-formed, documented, and each of their queries answered by a Prometheus that scrapes a
  * cluster under load.
  */
+@Tag(Tags.CONSOLE)
+@Tag(Tags.MAIN_PATH)
 class MonitoringIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Acceptors that lost what they knew stay out until they are told to rejoin, and are then as good as any (rule S10). */
+@Tag(Tags.MEMBERS)
 class RejoinIT {
 
     private static final int CHUNK = 1_000;
@@ -21,6 +23,7 @@ class RejoinIT {
     @Test
     void f08AWipedAcceptorStaysOutRejoinsAndIsThenNeededForTheQuorum() {
         try (ProcessCluster cluster = ProcessCluster.up(directory)) {
+            whereThereIsNothingToRejoinTheCommandSaysSo(cluster);
             Feed feed = Feed.start(cluster.synod(), "--deadline", "120s");
             feed.write(CHUNK);
             cluster.kill("acceptor-1");
@@ -96,16 +99,13 @@ class RejoinIT {
         }
     }
 
-    @Test
-    void whereThereIsNothingToRejoinTheCommandSaysSo() {
-        try (ProcessCluster cluster = ProcessCluster.up(directory)) {
-            Synod.Result votes = cluster.synod().run("rejoin", "acceptor", "1");
-            assertThat(votes.exit()).isEqualTo(REFUSED);
-            assertThat(votes.err()).contains("acceptor 1 cannot rejoin: it votes");
-            Http.Answer answer = cluster.post("acceptor-1", "/actuator/rejoin", "{}");
-            assertThat(answer.status()).isEqualTo(409);
-            assertThat(answer.json().path("detail").asString("")).contains("it votes");
-        }
+    private static void whereThereIsNothingToRejoinTheCommandSaysSo(ProcessCluster cluster) {
+        Synod.Result votes = cluster.synod().run("rejoin", "acceptor", "1");
+        assertThat(votes.exit()).isEqualTo(REFUSED);
+        assertThat(votes.err()).contains("acceptor 1 cannot rejoin: it votes");
+        Http.Answer answer = cluster.post("acceptor-1", "/actuator/rejoin", "{}");
+        assertThat(answer.status()).isEqualTo(409);
+        assertThat(answer.json().path("detail").asString("")).contains("it votes");
     }
 
     private static void awaitOut(ProcessCluster cluster, String service) {

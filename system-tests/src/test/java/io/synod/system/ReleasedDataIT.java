@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What released versions stored opens whole: {@code docs/operations.md} lists their formats, and there is a fixture of each. */
+@Tag(Tags.STORAGE)
 class ReleasedDataIT {
 
     private static final int FIXTURE_PORT_OFFSET = 5_300;

@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A cluster that {@code up} starts is sealed: who has another key, or none, is heard by nobody, and says so. */
+@Tag(Tags.SECURITY)
 class SealedIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.testcontainers.containers.Container.ExecResult;
@@ -28,6 +29,7 @@ import org.testcontainers.utility.MountableFile;
  * machines" in docs/operations.md and nothing else. Each is a container with a network of its own.
  */
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
+@Tag(Tags.INSTALL)
 class SeveralMachinesIT {
 
     private static final int HOSTS = 3;
@@ -66,7 +68,8 @@ class SeveralMachinesIT {
 
     private static Path only(String glob) throws IOException {
         try (Stream<Path> files = Files.list(Synod.archive("").getParent())) {
-            return files.filter(file -> file.getFileName().toString().matches(glob)).findFirst().orElseThrow();
+            return files.filter(file -> file.getFileName().toString().matches(glob)).findFirst()
+                    .orElseThrow(() -> new AssertionError("there is no archive " + glob + ", which -Plong makes"));
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.support.GenericApplicationContext;
@@ -28,6 +29,7 @@ import org.springframework.integration.support.leader.LockRegistryLeaderInitiato
 import org.springframework.messaging.support.GenericMessage;
 
 /** What Spring Integration's users look for, between two processes' connections to a cluster. */
+@Tag(Tags.LIBRARY)
 class SpringLibraryIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One acceptor of three has a disk that is slow, full, broken or damaged: for real, on a file system of its own (F04 to F07). */
+@Tag(Tags.STORAGE)
 class StorageFaultsIT {
 
     private static final Duration SOON = Duration.ofSeconds(20);

@@ -22,8 +22,15 @@ final class Synod {
     private static final Path ROOT = Path.of(property("synod.root"));
     private static final String VERSION = property("synod.version");
     private static final Duration COMMAND_MAX = Duration.ofMinutes(2);
+    /**
+     * Most tests spend most of their time on starting services, and end before C2 would pay. With these options a start takes
+     * three quarters of the processor time.
+     */
+    private static final String QUICK_START = "-XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=600"
+            + " -XX:Tier3MinInvocationThreshold=300 -XX:Tier3CompileThreshold=6000 -Xms96m";
 
     private final Path script;
+    private final boolean quickStart;
     private final Path directory;
     private final Map<String, String> environment;
     private int commands;
@@ -35,14 +42,24 @@ final class Synod {
 
     /** @param environment variables that commands, and what they start, see besides those of this process */
     Synod(Path directory, Map<String, String> environment) {
-        this(ROOT.resolve("synod"), directory, environment);
+        this(ROOT.resolve("synod"), directory, environment, true);
     }
 
-    /** @param script that of an unpacked archive, or the checkout's */
-    Synod(Path script, Path directory, Map<String, String> environment) {
+    private Synod(Path script, Path directory, Map<String, String> environment, boolean quickStart) {
         this.script = script;
+        this.quickStart = quickStart;
         this.directory = directory;
         this.environment = Map.copyOf(environment);
+    }
+
+    /** Returns a launcher whose services have the JVM options that users get: for tests of the start itself, and under load. */
+    static Synod asShipped(Path directory, Map<String, String> environment) {
+        return asShipped(ROOT.resolve("synod"), directory, environment);
+    }
+
+    /** As above, with the script of an unpacked archive. */
+    static Synod asShipped(Path script, Path directory, Map<String, String> environment) {
+        return new Synod(script, directory, environment, false);
     }
 
     /** What a command did. */
@@ -116,6 +133,9 @@ final class Synod {
         builder.environment().put("SYNOD_BUILD", "skip");
         builder.environment().remove("SYNOD_DATA");
         builder.environment().putAll(environment);
+        if (quickStart) {
+            builder.environment().merge("SYNOD_JAVA_OPTS", QUICK_START, (given, quick) -> quick + " " + given);
+        }
         try {
             return new Running(builder.start(), String.join(" ", arguments), out, err);
         } catch (IOException e) {

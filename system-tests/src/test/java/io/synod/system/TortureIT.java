@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults of every kind under load, and the whole history checked afterwards (rules S7, S8, S9, L1). */
+@Tag(Tags.FAULTS)
 class TortureIT {
 
     private static final String MINUTES = "1.25";
@@ -31,7 +34,7 @@ class TortureIT {
 
     private void torture(int seed) {
         System.err.println("TortureIT: seed " + seed);
-        Synod.Result result = new Synod(directory)
+        Synod.Result result = Synod.asShipped(directory, Map.of())
                 .run(RUN_MAX, "torture", "--minutes", MINUTES, "--seed", String.valueOf(seed));
         assertThat(result.exit()).as("seed %s: %s%s", seed, result.out(), result.err()).isZero();
         assertThat(result.out()).contains("seed " + seed + ": nothing went wrong").containsPattern("lock +[1-9]");

@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Acceptors trim what the trim quorum of learners holds, and nothing else (rule S9). */
+@Tag(Tags.STORAGE)
 class TrimIT {
 
     private static final Duration SOON = Duration.ofSeconds(40);
@@ -22,6 +24,7 @@ class TrimIT {
     private Path directory;
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void aTrimIsRefusedUntilAllLearnersHoldTheInstance() {
         try (ProcessCluster cluster = ProcessCluster.up(directory, "--learners", "2")) {
             Feed feed = Feed.start(cluster.synod(), "-o", "64");

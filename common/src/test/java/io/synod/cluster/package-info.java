@@ -1,4 +1,0 @@
-@NullMarked
-package io.synod.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.synod.protocol.membership;
-
-import org.jspecify.annotations.NullMarked;

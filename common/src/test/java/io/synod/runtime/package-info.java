@@ -1,4 +1,0 @@
-@NullMarked
-package io.synod.runtime;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.synod.udp;
-
-import org.jspecify.annotations.NullMarked;

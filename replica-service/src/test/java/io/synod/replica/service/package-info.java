@@ -1,4 +1,0 @@
-@NullMarked
-package io.synod.replica.service;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.synod.config;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.synod.http;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.synod.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,32 @@
+package io.synod.system;
+
+/**
+ * The JUnit tags of the system tests. Each class has the tag of one area, by which {@code mvn verify -Dgroups=AREA} runs it. A
+ * plain {@code mvn verify} runs only the classes and methods that also have the tag {@link #MAIN_PATH}.
+ */
+final class Tags {
+
+    /** The first tier: one way through each thing that every user does. Its time counts against that of every build. */
+    static final String MAIN_PATH = "main-path";
+
+    /** Submitting and reading over HTTP and WebSockets, and their errors. */
+    static final String API = "api";
+    /** The console, dashboards and alerts. */
+    static final String CONSOLE = "console";
+    /** The images, under Testcontainers. */
+    static final String CONTAINERS = "containers";
+    /** Processes that are killed, halted or cut off, lost datagrams, and the torture. */
+    static final String FAULTS = "faults";
+    /** The launcher, configuration, archives, the package, and bills of materials. */
+    static final String INSTALL = "install";
+    /** The Java library, the starter and the examples. */
+    static final String LIBRARY = "library";
+    /** Members that join, leave, rejoin or are upgraded. */
+    static final String MEMBERS = "members";
+    /** Keys, tokens, TLS and hostile datagrams. */
+    static final String SECURITY = "security";
+    /** Restarts, trims, failing disks, backups, and the data of released versions. */
+    static final String STORAGE = "storage";
+
+    private Tags() {}
+}

@@ -1,0 +1,33 @@
+package io.synod.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** Running the areas that CONTRIBUTING.md lists, one after the other, runs each system test once. */
+class TagsTests {
+
+    private static List<String> areasOf(Class<?> test) {
+        return Stream.of(test.getAnnotationsByType(Tag.class)).map(Tag::value)
+                .filter(tag -> !tag.equals(Tags.MAIN_PATH)).toList();
+    }
+
+    @Test
+    void eachSystemTestBelongsToOneAreaThatIsDocumented() throws IOException {
+        List<Class<?>> tests = ReflectionSupport.findAllClassesInPackage(Tags.class.getPackageName(), _ -> true,
+                name -> name.endsWith("IT"));
+        assertThat(tests).isNotEmpty().allSatisfy(test -> assertThat(areasOf(test)).as(test.getName()).hasSize(1));
+
+        Set<String> areas = tests.stream().map(test -> areasOf(test).getFirst()).collect(Collectors.toSet());
+        String page = Files.readString(Synod.root().resolve("CONTRIBUTING.md"));
+        assertThat(areas).allSatisfy(area -> assertThat(page).contains("\n| `" + area + "` |"));
+    }
+}
