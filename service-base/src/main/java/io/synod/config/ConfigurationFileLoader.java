@@ -19,7 +19,6 @@ import org.springframework.boot.env.PropertySourceLoader;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.OriginProvider;
-import org.springframework.boot.origin.OriginTrackedValue;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.MapPropertySource;
@@ -79,11 +78,11 @@ final class ConfigurationFileLoader implements PropertySourceLoader {
 
     /**
      * Spring makes a property with an empty text of a map without entries, such as {@code security: {}}, and a service would
-     * refuse that property as unknown. It is the only kind of property that has no origin in the file.
+     * refuse that property as unknown. An empty text that stands in the file is no plain string: it has its origin.
      */
     private static PropertySource<?> withoutEmptyMaps(PropertySource<?> document) {
         Map<String, Object> properties = new LinkedHashMap<>(((MapPropertySource) document).getSource());
-        properties.values().removeIf(value -> !(value instanceof OriginTrackedValue));
+        properties.values().removeIf(value -> value instanceof String text && text.isEmpty());
         return new OriginTrackedMapPropertySource(document.getName(), Collections.unmodifiableMap(properties), true);
     }
 
