@@ -6,8 +6,10 @@ import io.synod.learner.StoreDamage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
@@ -27,8 +29,6 @@ final class StoredRecords {
 
     /** What was handed over and is not durable yet. */
     private final ConcurrentHashMap<Long, Delivered> pending = new ConcurrentHashMap<>();
-    /** The instances of durable snapshots. */
-    private final ConcurrentSkipListSet<Long> snapshots = new ConcurrentSkipListSet<>();
     /** Readers are within the engine while they hold the first, and it is closed under the second. */
     private final ReentrantReadWriteLock engineUse = new ReentrantReadWriteLock();
     private final AtomicReference<@Nullable StoreDamage> damage = new AtomicReference<>();
@@ -38,6 +38,8 @@ final class StoredRecords {
     private volatile boolean closed;
     private volatile long first = 1;
     private volatile long stored;
+    /** The instances of durable snapshots. A commit replaces the whole set, so that no reader sees half of a commit. */
+    private volatile NavigableSet<Long> snapshots = new TreeSet<>();
 
     /** @param onDamage is told, on the reader's thread, whenever more cannot be read than was known */
     StoredRecords(Consumer<StoreDamage> onDamage) {
@@ -51,10 +53,10 @@ final class StoredRecords {
     }
 
     /** What the engine holds is known. */
-    void begin(KeptRange range, Iterable<Long> durableSnapshots, @Nullable StoreDamage known) {
+    void begin(KeptRange range, Set<Long> durableSnapshots, @Nullable StoreDamage known) {
         first = range.first();
         stored = range.last();
-        durableSnapshots.forEach(snapshots::add);
+        snapshots = new TreeSet<>(durableSnapshots);
         damage.set(known);
     }
 
@@ -86,17 +88,19 @@ final class StoredRecords {
 
     /** A commit is durable, and with it everything up to an instance. */
     void committed(List<LogChange> changes, long through) {
+        NavigableSet<Long> kept = new TreeSet<>(snapshots);
         for (LogChange change : changes) {
             switch (change) {
-                case LogChange.SnapshotTaken(LearnerSnapshot snapshot, var _) -> snapshots.add(snapshot.instance());
-                case LogChange.SnapshotDropped(long instance) -> snapshots.remove(instance);
+                case LogChange.SnapshotTaken(LearnerSnapshot snapshot, var _) -> kept.add(snapshot.instance());
+                case LogChange.SnapshotDropped(long instance) -> kept.remove(instance);
                 case LogChange.Replaced(LearnerSnapshot snapshot, var _) -> {
-                    snapshots.clear();
-                    snapshots.add(snapshot.instance());
+                    kept.clear();
+                    kept.add(snapshot.instance());
                 }
                 case LogChange.Appended _, LogChange.Cut _, LogChange.Truncated _ -> {}
             }
         }
+        snapshots = kept;
         stored = through;
         for (LogChange change : changes) {
             if (change instanceof LogChange.Appended(Delivered delivered, var _)) {

@@ -147,8 +147,7 @@ class DurableLearnerStoreTests {
                 rig.settle();
                 List<Long> kept = rig.store.snapshots();
                 long newest = taken * 10L;
-                // Of the last commit one may not be dropped yet.
-                assertThat(kept).hasSizeLessThanOrEqualTo(25).endsWith(newest);
+                assertThat(kept).hasSizeLessThanOrEqualTo(24).endsWith(newest);
                 assertThat(kept).containsAll(
                         LongStream.rangeClosed(Math.max(1, taken - 11), taken).mapToObj(at -> at * 10).toList());
                 long first = rig.store.first();
