@@ -9,11 +9,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Starts services together and waits until each is ready, then until the cluster takes values. If one fails, it shows why
+ * Starts services, a few at a time, and waits until each is ready, then until the cluster takes values. If one fails, it shows why
  * and ends those that it started; so does a signal meanwhile.
  */
 final class StartUp {
@@ -82,10 +81,7 @@ final class StartUp {
     private void start(List<ServiceName> services, Runnable afterwards) {
         PortOwners.requireFree(plan, services);
         try (OnSignal _ = OnSignal.undo(() -> undo(services))) {
-            for (ServiceName service : services) {
-                startUnlessInterrupted(service);
-            }
-            awaitReady(services);
+            startInTurn(services);
             afterwards.run();
         } catch (IOException e) {
             LocalCluster.stop(data, services);
@@ -118,25 +114,27 @@ final class StartUp {
         }
     }
 
-    private void awaitReady(List<ServiceName> services) {
-        TreeSet<ServiceName> waiting = new TreeSet<>(services);
-        while (!waiting.isEmpty()) {
-            for (ServiceName service : List.copyOf(waiting)) {
+    private void startInTurn(List<ServiceName> services) throws IOException {
+        StartQueue queue = new StartQueue(services, Runtime.getRuntime().availableProcessors());
+        while (!queue.unready().isEmpty()) {
+            for (ServiceName service : queue.takeDue(System.nanoTime())) {
+                startUnlessInterrupted(service);
+            }
+            // Each question takes processor time from those that start.
+            LocalCluster.pause((long) POLL_MILLIS * queue.starting().size());
+            for (ServiceName service : queue.starting()) {
                 requireAlive(service);
                 if (http.isReady(plan.httpPort(service))) {
-                    waiting.remove(service);
+                    queue.ready(service);
                     progress.line("%6.1f s  %s is ready".formatted(seconds(), service));
                 } else {
                     requireNotFailed(service);
                 }
             }
-            requireTime("not ready: " + join(waiting), List.copyOf(waiting));
+            List<ServiceName> unready = queue.unready();
+            requireTime("not ready: " + join(unready), queue.starting());
             progress.state("%6.1f s  %d of %d ready; waiting for %s".formatted(seconds(),
-                    services.size() - waiting.size(), services.size(), join(waiting)));
-            if (!waiting.isEmpty()) {
-                // Each question takes processor time from those that start.
-                LocalCluster.pause((long) POLL_MILLIS * waiting.size());
-            }
+                    services.size() - unready.size(), services.size(), join(unready)));
         }
     }
 
