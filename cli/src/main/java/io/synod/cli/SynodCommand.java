@@ -56,19 +56,19 @@ import picocli.CommandLine.UnmatchedArgumentException;
         scope = ScopeType.INHERIT,
         versionProvider = SynodCommand.Version.class,
         synopsisSubcommandLabel = "COMMAND",
-        usageHelpAutoWidth = true,
-        subcommands = {DemoCommand.class, UpCommand.class, StartCommand.class, StopCommand.class, RestartCommand.class,
-                StatusCommand.class, MembersCommand.class, UpgradeCommand.class,
-                LogsCommand.class, SubmitCommand.class, TailCommand.class, TrimCommand.class,
-                RejoinCommand.class, RecoverCommand.class, BackupCommand.class, RestoreCommand.class,
-                KeygenCommand.class, BenchCommand.class, KclientCommand.class,
-                LearnerCommand.class,
-                SimulateCommand.class, TortureCommand.class,
-                FailoverCommand.class, ReconfigureCommand.class, TokenCommand.class, RunCommand.class,
-                CompletionCommand.class,
-                VersionCommand.class,
-                HelpCommand.class})
+        usageHelpAutoWidth = true)
 public final class SynodCommand implements Runnable {
+
+    /** The commands, in the order of the help. */
+    private static final List<Class<?>> COMMANDS = List.of(DemoCommand.class, UpCommand.class, StartCommand.class,
+            StopCommand.class, RestartCommand.class, StatusCommand.class, MembersCommand.class, UpgradeCommand.class,
+            LogsCommand.class, SubmitCommand.class, TailCommand.class, TrimCommand.class, RejoinCommand.class,
+            RecoverCommand.class, BackupCommand.class, RestoreCommand.class, KeygenCommand.class, BenchCommand.class,
+            KclientCommand.class, LearnerCommand.class, SimulateCommand.class, TortureCommand.class,
+            FailoverCommand.class, ReconfigureCommand.class, TokenCommand.class, RunCommand.class,
+            CompletionCommand.class, VersionCommand.class, HelpCommand.class);
+    /** These commands describe the others, and so need all of them. */
+    private static final List<Class<?>> DESCRIBING = List.of(CompletionCommand.class, HelpCommand.class);
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
@@ -80,12 +80,28 @@ public final class SynodCommand implements Runnable {
     }
 
     public static void main(String[] args) {
-        System.exit(commandLine().execute(args));
+        System.exit(commandLineFor(args).execute(args));
     }
 
     /** Returns the whole command line, ready to execute. */
     public static CommandLine commandLine() {
+        return commandLine(COMMANDS);
+    }
+
+    /** Returns a command line that has what these arguments need. Reading the options of all commands would delay each start. */
+    static CommandLine commandLineFor(String... args) {
+        for (Class<?> command : COMMANDS) {
+            if (args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0])
+                    && !DESCRIBING.contains(command)) {
+                return commandLine(List.of(command));
+            }
+        }
+        return commandLine();
+    }
+
+    private static CommandLine commandLine(List<Class<?>> commands) {
         CommandLine commandLine = new CommandLine(new SynodCommand());
+        commands.forEach(commandLine::addSubcommand);
         commandLine.setExecutionExceptionHandler((failure, command, parsed) -> reportFailure(failure, command));
         commandLine.setParameterExceptionHandler((mistake, args) -> reportMistake(mistake));
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);

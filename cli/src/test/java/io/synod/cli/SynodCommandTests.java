@@ -38,6 +38,22 @@ class SynodCommandTests {
     }
 
     @Test
+    void aCommandThatIsLoadedAloneHasTheHelpThatItHasAmongAll() {
+        SynodCommand.commandLine().getSubcommands().forEach((name, amongAll) -> assertThat(
+                SynodCommand.commandLineFor(name).getSubcommands()).hasEntrySatisfying(name,
+                        alone -> assertThat(alone.getUsageMessage()).isEqualTo(amongAll.getUsageMessage())));
+        assertThat(SynodCommand.commandLineFor("submit", "up").getSubcommands()).containsOnlyKeys("submit");
+    }
+
+    @Test
+    void helpCompletionAndTyposKnowEveryCommand() {
+        for (String first : new String[] {"help", "completion", "--help", "staus"}) {
+            assertThat(SynodCommand.commandLineFor(first).getSubcommands()).as(first)
+                    .containsOnlyKeys(SynodCommand.commandLine().getSubcommands().keySet());
+        }
+    }
+
+    @Test
     void everyCommandTakesHelpAndVersionAndSaysSoInItsLastLineAlone() {
         assertThat(execute("bench", "--help")).isZero();
         assertThat(out.toString()).contains("--warmup").containsOnlyOnce("--help").containsOnlyOnce("--version")
@@ -105,7 +121,7 @@ class SynodCommandTests {
     }
 
     private int execute(String... args) {
-        CommandLine commandLine = SynodCommand.commandLine();
+        CommandLine commandLine = SynodCommand.commandLineFor(args);
         commandLine.setOut(new PrintWriter(out, true));
         commandLine.setErr(new PrintWriter(err, true));
         return commandLine.execute(args);
