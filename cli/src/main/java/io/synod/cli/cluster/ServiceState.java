@@ -162,8 +162,14 @@ record ServiceState(ServiceName name, @Nullable ServiceProcess process, boolean 
         return acceptor().path("status").asString("").equals("FORMING");
     }
 
-    /** Whether its acceptor will not vote unless somebody does something about it. */
-    boolean needsHelp() {
+    /** Whether its acceptor will not vote unless somebody does something about it: it is out, and has not begun to rejoin. */
+    boolean staysOut() {
+        return hasRemedy() || (acceptor().path("status").asString("").equals("OUT")
+                && acceptor().path("rejoin").path("stage").asString("").equals("NONE"));
+    }
+
+    /** Whether its acceptor is out, and names what an operator can do about its store. */
+    private boolean hasRemedy() {
         return acceptor().path("status").asString("").equals("OUT")
                 && !acceptor().path("rejoin").path("remedy").asString("").equals("NONE");
     }
@@ -200,7 +206,7 @@ record ServiceState(ServiceName name, @Nullable ServiceProcess process, boolean 
     boolean hasLostData() {
         String status = acceptor().path("status").asString("");
         return status.equals("REJOINING") || status.equals("OUT")
-                && (needsHelp() || acceptor().path("rejoin").path("stage").asString("").equals("ASKING"));
+                && (hasRemedy() || acceptor().path("rejoin").path("stage").asString("").equals("ASKING"));
     }
 
     /** Why its learner delivers no more, in words; null if it does. */

@@ -163,7 +163,7 @@ final class StartUp {
             List<ServiceState> silent = all.stream()
                     .filter(service -> acceptors.contains(service.name()) && !service.votes()).toList();
             boolean lacksOthers = !all.stream().allMatch(ServiceState::runs);
-            if (silent.stream().allMatch(ServiceState::needsHelp) || seconds() > secondsMax
+            if (silent.stream().allMatch(ServiceState::staysOut) || seconds() > secondsMax
                     || lacksOthers && System.nanoTime() - settledNanos > 0) {
                 progress.clear();
                 return sayWhy(silent, lacksOthers, now.isQuorumLost());
