@@ -191,6 +191,16 @@
           <groups>${synod.tags}</groups>
           <!-- Tags that no test has are an error, not a build that passes without a test. -->
           <failIfNoTests>true</failIfNoTests>
+          <!-- Two classes run at a time, so that one works while the other waits. A class that is @Isolated runs alone. -->
+          <properties>
+            <configurationParameters>
+              junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.mode.classes.default = concurrent
+              junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
+              junit.jupiter.execution.parallel.config.strategy = fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+            </configurationParameters>
+          </properties>
           <systemPropertyVariables>
             <synod.root>${maven.multiModuleProjectDirectory}</synod.root>
             <synod.version>${project.version}</synod.version>

@@ -12,9 +12,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Applications attached from outside see each value once and in order, whatever cuts them off (rule S8, fault F22). */
 @Tag(Tags.API)
+@Isolated("its commands run for a fixed time")
 class AttachIT {
 
     private static final int VALUES = 100_000;
@@ -53,7 +55,7 @@ class AttachIT {
 
     @Test
     void theClientsOfKernelPaxosWorkOverAWebSocketToo() {
-        try (ProcessCluster cluster = ProcessCluster.up(directory, "--memory")) {
+        try (ProcessCluster cluster = ProcessCluster.up(directory, "--memory", "--replicas", "1")) {
             Synod.Running learner = cluster.synod().startWithPipe("learner", "-l", "50", "--from", "earliest",
                     "--duration", "8s", "--stats", "learner.txt");
             Synod.Result client = cluster.synod()

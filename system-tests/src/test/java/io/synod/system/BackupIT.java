@@ -58,7 +58,7 @@ class BackupIT {
         }
         long half = Long.parseLong(before.get(CHUNK / 2).split(":")[0]);
         try (ProcessCluster cluster =
-                ProcessCluster.restored(folder("half"), backup, "--at", String.valueOf(half))) {
+                ProcessCluster.restored(folder("half"), backup, "--at", String.valueOf(half), "--acceptors", "1")) {
             List<String> kept =
                     before.stream().filter(line -> Long.parseLong(line.split(":")[0]) <= half).toList();
             assertThat(cluster.deliveredLog("learner-0")).isEqualTo(kept);

@@ -107,9 +107,8 @@ class BadConfigurationIT {
 
     private Ended start(Map<String, String> environment, String role, String... arguments)
             throws IOException, InterruptedException {
-        List<String> command =
-                new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar", Synod.executableJar(role).toString()));
+        List<String> command = new ArrayList<>(Synod.quickJava());
+        command.addAll(List.of("-jar", Synod.executableJar(role).toString()));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
         builder.environment().putAll(environment);

@@ -13,12 +13,14 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The console in a real browser, on a real cluster: it shows what is submitted, says what is down, and recovers. With the
  * system property {@code synod.screenshots} it leaves pictures of its states in that directory.
  */
 @Tag(Tags.CONSOLE)
+@Isolated("the page calls slow services unhealthy")
 class ConsoleIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -85,7 +87,8 @@ class ConsoleIT {
                 assertThat(cut.dropped()).isPositive();
             }
             verdict(browser, "Healthy.");
-            load.await(SOON.plus(SOON));
+            load.process().destroy();
+            load.await(SOON);
             assertThat(browser.complaints()).isEmpty();
         }
     }

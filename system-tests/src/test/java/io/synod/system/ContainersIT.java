@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The images as a cluster of containers in a network of their own. One cluster serves all tests, since it takes long to
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 @Tag(Tags.CONTAINERS)
+@Isolated("it bounds the longest pause")
 class ContainersIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -44,7 +46,8 @@ class ContainersIT {
         Images.build(List.of("acceptor", "proposer", "learner", "client"));
         HISTORY.submitted(SynodCluster.FIRST_VALUE);
         HISTORY.unknown(SynodCluster.FIRST_VALUE);
-        cluster = SynodCluster.builder().proposers(2).learners(2).clients(2).start();
+        cluster = SynodCluster.builder().proposers(2).learners(2).clients(2)
+                .environment("SYNOD_JAVA_OPTS", Synod.QUICK_START).start();
     }
 
     @AfterAll

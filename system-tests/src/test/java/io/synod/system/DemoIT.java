@@ -13,20 +13,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The demo shows what it promises and leaves nothing behind, also when it is interrupted. */
+/** The demo leaves nothing behind when it is interrupted. {@link DistributionIT} runs it to its end. */
 @Tag(Tags.INSTALL)
 class DemoIT {
 
     @TempDir
     private Path directory;
-
-    @Test
-    void theDemoSucceedsAndLeavesNothingBehind() throws IOException {
-        Synod.Result demo = synod().run(Duration.ofMinutes(3), "demo", "--load-seconds", "1").requireOk();
-        assertThat(demo.out()).contains("kill -9", "leads now", "Both deliver each line once", "values/s")
-                .doesNotContain("WRONG");
-        assertNothingIsLeft();
-    }
 
     @Test
     void anInterruptedDemoLeavesNothingBehind() throws IOException {
@@ -35,14 +27,15 @@ class DemoIT {
         assertThat(demo.process().supportsNormalTermination()).isTrue();
         demo.process().destroy();
         assertThat(demo.await(Duration.ofMinutes(1)).exit()).isNotZero();
-        assertNothingIsLeft();
+        assertNothingIsLeft(directory);
     }
 
     private Synod synod() {
         return Synod.asShipped(directory, Map.of("SYNOD_CLI_JAVA_OPTS", "-Djava.io.tmpdir=" + directory));
     }
 
-    private void assertNothingIsLeft() throws IOException {
+    /** Requires that no file and no process is left of a demo that had this directory for temporary files. */
+    static void assertNothingIsLeft(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             assertThat(files.map(Path::getFileName).map(Path::toString))
                     .noneMatch(name -> name.startsWith("synod-demo-"));

@@ -51,7 +51,8 @@ class DistributionIT {
     private Synod synod() throws IOException {
         return Synod.asShipped(unpacked.resolve("bin/synod"), Files.createDirectories(temporary.resolve("work")),
                 Map.of("JAVA_HOME", System.getProperty("java.home"), "HOME", home.toString(),
-                        "XDG_CACHE_HOME", home.resolve("cache").toString()));
+                        "XDG_CACHE_HOME", home.resolve("cache").toString(), "SYNOD_CLI_JAVA_OPTS",
+                        "-Djava.io.tmpdir=" + temporary));
     }
 
     /** This test comes first, so that the demo is the first command of a new installation. */
@@ -61,7 +62,10 @@ class DistributionIT {
         assertThat(Files.size(Synod.archive(".tar.gz"))).isLessThan(BYTES_MAX);
         Synod synod = synod();
         Synod.Result demo = synod.run(Duration.ofMinutes(3), "demo", "--load-seconds", "1").requireOk();
-        assertThat(demo.out()).contains("All went as it should");
+        assertThat(demo.out())
+                .contains("kill -9", "leads now", "Both deliver each line once", "values/s", "All went as it should")
+                .doesNotContain("WRONG");
+        DemoIT.assertNothingIsLeft(temporary);
         assertThat(synod.run("version").requireOk().out()).startsWith("synod ").doesNotContain("development");
         assertThat(synod.run("simulate", "--seeds", "2").requireOk().out()).isNotEmpty();
         assertThat(synod.run("run", "acceptor-0", "--paxos.id=7").exit()).isEqualTo(78);
@@ -73,7 +77,7 @@ class DistributionIT {
 
     @Test
     void aVersionThatIsUnpackedOverAnotherGoesOnWithItsData() throws IOException {
-        try (ProcessCluster cluster = ProcessCluster.up(synod())) {
+        try (ProcessCluster cluster = ProcessCluster.up(synod(), "--acceptors", "1")) {
             cluster.synod().run("submit", "before").requireOk();
         }
         // What an earlier version needed, and this one does not: on no class path any more, it harms nobody.

@@ -9,9 +9,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Acceptors with a store on disk come back as those that they were (rules S1, S2, S10). */
@@ -27,40 +32,77 @@ class DurableRestartIT {
     private Path directory;
 
     @Test
-    void anAcceptorThatIsKilledAndBroughtBackVotesAgain() {
-        bringBack(_ -> {});
+    @Tag(Tags.MAIN_PATH)
+    void whenAllReplicasAreKilledUnderLoadEverythingAcknowledgedIsThereOnceAtTheSamePlace() {
+        List<String> replicas = List.of("replica-0", "replica-1", "replica-2");
+        try (ProcessCluster cluster = ProcessCluster.up(directory, "--replicas", "3")) {
+            killAllAndGoOn(cluster, replicas, replicas);
+        }
     }
 
-    /** As when a disk is replaced. */
-    @Test
-    void anAcceptorThatIsBroughtBackOnACopyOfItsDirectoryVotesAgain() {
-        bringBack(cluster -> {
-            Path store = cluster.synod().data().resolve("store").resolve(HARMED);
-            Path former = store.resolveSibling("former");
-            try {
-                Files.move(store, former);
-                Process copying =
-                        new ProcessBuilder("cp", "-a", former.toString(), store.toString()).inheritIO().start();
-                assertThat(copying.waitFor(COPY_SECONDS_MAX, TimeUnit.SECONDS) && copying.exitValue() == 0).isTrue();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new AssertionError("interrupted", e);
-            }
-            cluster.wipe("former");
-        });
-    }
+    /** These tests share a cluster. The first needs an empty log. */
+    @Nested
+    @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+    class OfSeparateRoles {
 
-    /** Kills an acceptor, brings it back, and then needs it for the quorum. */
-    private void bringBack(Consumer<ProcessCluster> meanwhile) {
-        try (ProcessCluster cluster = ProcessCluster.up(directory)) {
-            Feed feed = Feed.start(cluster.synod());
-            feed.writeUntilDelivered(cluster, "learner-0", 2 * CHUNK);
+        @TempDir
+        private static Path shared;
+
+        private static ProcessCluster cluster;
+
+        @BeforeAll
+        static void start() {
+            cluster = ProcessCluster.up(shared, "--learners", "2");
+        }
+
+        @AfterAll
+        static void stop() {
+            cluster.close();
+        }
+
+        @Test
+        @Order(1)
+        void whenAllAreKilledUnderLoadEverythingAcknowledgedIsThereOnceAtTheSamePlace() {
+            killAllAndGoOn(cluster, List.of("learner-0", "learner-1"),
+                    List.of("acceptor-0", "acceptor-1", "acceptor-2"));
+        }
+
+        @Test
+        void anAcceptorThatIsKilledAndBroughtBackVotesAgain() {
+            bringBack(() -> {});
+        }
+
+        /** As when a disk is replaced. */
+        @Test
+        void anAcceptorThatIsBroughtBackOnACopyOfItsDirectoryVotesAgain() {
+            bringBack(() -> {
+                Path store = cluster.synod().data().resolve("store").resolve(HARMED);
+                Path former = store.resolveSibling("former");
+                try {
+                    Files.move(store, former);
+                    Process copying =
+                            new ProcessBuilder("cp", "-a", former.toString(), store.toString()).inheritIO().start();
+                    assertThat(copying.waitFor(COPY_SECONDS_MAX, TimeUnit.SECONDS) && copying.exitValue() == 0)
+                            .isTrue();
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                    throw new AssertionError("interrupted", e);
+                }
+                cluster.wipe("former");
+            });
+        }
+
+        /** Kills an acceptor, brings it back, and then needs it for the quorum. */
+        private static void bringBack(Runnable meanwhile) {
+            cluster.startMissing();
+            Feed feed = Feed.continuing(cluster);
+            feed.writeUntilDelivered(cluster, "learner-0", feed.lines() + 2 * CHUNK);
             String storageId = cluster.role(HARMED, "acceptor").path("storageId").toString();
             cluster.kill(HARMED);
             feed.write(CHUNK);
-            meanwhile.accept(cluster);
+            meanwhile.run();
 
             cluster.synod().run("start", "acceptor", "3").requireOk();
             cluster.awaitAcceptor(HARMED, "VOTING");
@@ -76,35 +118,20 @@ class DurableRestartIT {
         }
     }
 
-    @Test
-    void whenAllAreKilledUnderLoadEverythingAcknowledgedIsThereOnceAtTheSamePlace() {
-        killAllAndGoOn(List.of("learner-0", "learner-1"), List.of("acceptor-0", "acceptor-1", "acceptor-2"),
-                "--learners", "2");
-    }
-
-    @Test
-    @Tag(Tags.MAIN_PATH)
-    void soItIsWhenTheyAreReplicas() {
-        List<String> replicas = List.of("replica-0", "replica-1", "replica-2");
-        killAllAndGoOn(replicas, replicas, "--replicas", "3");
-    }
-
     /** The submitter outlives the cluster, and sends again what was under way. */
-    private void killAllAndGoOn(List<String> learners, List<String> acceptors, String... options) {
-        try (ProcessCluster cluster = ProcessCluster.up(directory, options)) {
-            Feed feed = Feed.start(cluster.synod(), "--deadline", "120s");
-            feed.writeUntilDelivered(cluster, learners.getFirst(), LINES / 3);
-            feed.write(2 * CHUNK);
-            cluster.kill(cluster.services().toArray(String[]::new));
+    private static void killAllAndGoOn(ProcessCluster cluster, List<String> learners, List<String> acceptors) {
+        Feed feed = Feed.start(cluster.synod(), "--deadline", "120s");
+        feed.writeUntilDelivered(cluster, learners.getFirst(), LINES / 3);
+        feed.write(2 * CHUNK);
+        cluster.kill(cluster.services().toArray(String[]::new));
 
-            cluster.synod().run("up").requireOk();
-            acceptors.forEach(acceptor -> cluster.awaitAcceptor(acceptor, "VOTING"));
-            feed.write(LINES - feed.lines());
-            Synod.Result result = feed.end().requireOk();
-            Logs.requireEachLineOnceInOrder(cluster, learners, LINES);
-            assertThat(instancesTold(result.out())).isEqualTo(instancesDelivered(cluster, learners.getFirst()));
-            assertThat(cluster.exceptionsLogged()).isEmpty();
-        }
+        cluster.synod().run("up").requireOk();
+        acceptors.forEach(acceptor -> cluster.awaitAcceptor(acceptor, "VOTING"));
+        feed.write(LINES - feed.lines());
+        Synod.Result result = feed.end().requireOk();
+        Logs.requireEachLineOnceInOrder(cluster, learners, LINES);
+        assertThat(instancesTold(result.out())).isEqualTo(instancesDelivered(cluster, learners.getFirst()));
+        assertThat(cluster.exceptionsLogged()).isEmpty();
     }
 
     /** Returns {@code instance value} for each line that {@code submit} printed: {@code instance:index}, tab, value. */

@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -36,6 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
  * description shows, and names what was wrong. One that is described and not provoked here fails the test.
  */
 @Tag(Tags.API)
+@Isolated("its cluster has short deadlines")
 class ErrorsIT {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -57,6 +59,7 @@ class ErrorsIT {
             "PAXOS_LEARNER_SUBSCRIBERSMAX", "1",
             "PAXOS_LEARNER_ALLOWEDORIGINS", "https://console.example",
             "PAXOS_LEARNER_RETENTION_INSTANCES", "5000",
+            "PAXOS_LEARNER_MEMORYINSTANCES", "4096",
             "PAXOS_PROPOSER_MAXVALUESPERINSTANCE", "1");
 
     @TempDir

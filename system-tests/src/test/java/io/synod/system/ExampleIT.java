@@ -8,11 +8,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The example of {@code testing/README.md}: what the test of an application may look like. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag(Tags.CONTAINERS)
 @Tag(Tags.MAIN_PATH)
+@Isolated("building images takes the processors")
 class ExampleIT {
 
     @Test

@@ -40,7 +40,7 @@ class ExamplesIT {
 
     @BeforeAll
     static void start() {
-        cluster = ProcessCluster.up(directory, "--memory");
+        cluster = ProcessCluster.up(directory, "--memory", "--replicas", "1");
     }
 
     @AfterAll
@@ -54,8 +54,7 @@ class ExamplesIT {
     }
 
     private Process java(Path out, String... arguments) throws IOException {
-        List<String> command =
-                new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        List<String> command = new ArrayList<>(Synod.quickJava());
         command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
                 .redirectOutput(Redirect.appendTo(out.toFile())).start();

@@ -12,9 +12,11 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A leader that is gone, halted or cut off is replaced, and does no harm when it comes back (F10, rules S7, S8, L1). */
 @Tag(Tags.FAULTS)
+@Isolated("it counts elections")
 class FailoverIT {
 
     private static final Duration SOON = Duration.ofSeconds(20);

@@ -47,18 +47,18 @@ class ForeignClientsIT {
         HttpServer pages = pages();
         String origin = "http://127.0.0.1:" + pages.getAddress().getPort();
         try (ProcessCluster cluster =
-                ProcessCluster.up(new Synod(directory, Map.of("PAXOS_LEARNER_ALLOWEDORIGINS", origin)), "--memory")) {
+                up(origin)) {
             Feed feed = Feed.start(cluster.synod());
             while (feed.lines() < VALUES) {
                 feed.write(CHUNK);
             }
             feed.end().requireOk();
             Requirement.PYTHON.orSkip(getClass(), isPythonThere());
-            assertThat(script("attach.py", cluster.httpPort("learner-0"), VALUES)).isEqualTo(numbers(VALUES));
+            assertThat(script("attach.py", cluster.httpPort("replica-0"), VALUES)).isEqualTo(numbers(VALUES));
             Requirement.CHROMIUM.orSkip(getClass(), Browser.isPossible());
             try (Browser browser = Browser.start(profile)) {
                 browser.open(
-                        origin + "/attach.html?port=" + cluster.httpPort("learner-0") + "&count=" + VALUES + "&cuts="
+                        origin + "/attach.html?port=" + cluster.httpPort("replica-0") + "&count=" + VALUES + "&cuts="
                                 + CUTS,
                         600,
                         400, false);
@@ -81,7 +81,7 @@ class ForeignClientsIT {
         HttpServer pages = pages();
         String origin = "http://127.0.0.1:" + pages.getAddress().getPort();
         try (ProcessCluster cluster =
-                ProcessCluster.up(new Synod(directory, Map.of("PAXOS_LEARNER_ALLOWEDORIGINS", origin)), "--memory");
+                up(origin);
                 Browser browser = Browser.start(profile)) {
             int port = cluster.httpPort("client-0");
             assertThat(script("submit.py", port, SUBMITTED)).isEmpty();
@@ -92,7 +92,7 @@ class ForeignClientsIT {
             // One that is cut off near the end may have seen everything.
             assertThat(Integer.parseInt(browser.evaluate("String(connections)"))).isGreaterThan(CUTS / 2);
             assertThat(browser.complaints()).isEmpty();
-            List<String> log = script("attach.py", cluster.httpPort("learner-0"), 2 * SUBMITTED);
+            List<String> log = script("attach.py", cluster.httpPort("replica-0"), 2 * SUBMITTED);
             assertThat(log.stream().sorted(Comparator.comparing(Integer::valueOf)).toList())
                     .isEqualTo(numbers(2 * SUBMITTED));
             // Nothing follows the last that was read.
@@ -101,6 +101,12 @@ class ForeignClientsIT {
         } finally {
             pages.stop(0);
         }
+    }
+
+    /** Starts the smallest cluster, since what is cut off here is the connection of the application. */
+    private ProcessCluster up(String origin) {
+        Synod synod = new Synod(directory, Map.of("PAXOS_LEARNER_ALLOWEDORIGINS", origin));
+        return ProcessCluster.up(synod, "--memory", "--replicas", "1");
     }
 
     /** What a script printed. */

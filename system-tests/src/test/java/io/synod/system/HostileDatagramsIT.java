@@ -19,10 +19,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 
 /** Datagrams that are not to be acted on are counted by reason and change nothing (rule S11, F15, F16). */
 @Tag(Tags.SECURITY)
+@Isolated("its floods take the processors, and it bounds what is dropped")
 class HostileDatagramsIT {
 
     private static final int DATAGRAMS = 100_000;

@@ -22,10 +22,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 
 /** A cluster that all hosts reach over HTTP, and that lets only those do something who have a token. What it tries it finds by itself. */
 @Tag(Tags.SECURITY)
+@Isolated("wrong tokens are counted over time")
 class HttpGuardIT {
 
     private static final List<String> SERVICES =

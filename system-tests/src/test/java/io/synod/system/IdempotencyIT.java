@@ -43,7 +43,7 @@ class IdempotencyIT {
 
     @BeforeAll
     static void start() {
-        cluster = ProcessCluster.up(directory);
+        cluster = ProcessCluster.up(directory, "--acceptors", "1");
         cluster.synod().run("start", "client", "2").requireOk();
     }
 

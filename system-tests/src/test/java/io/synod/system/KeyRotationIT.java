@@ -15,10 +15,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 
 /** The cluster's key is rotated under load, with an acceptor down in the middle of it: nothing is lost, and nothing stands still. */
 @Tag(Tags.SECURITY)
+@Isolated("it bounds the longest pause")
 class KeyRotationIT {
 
     private static final Duration SOON = Duration.ofSeconds(20);

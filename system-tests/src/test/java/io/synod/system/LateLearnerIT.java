@@ -33,6 +33,8 @@ class LateLearnerIT {
         // Two of three learners suffice for a trim.
         environment.put("PAXOS_QUORUM_TRIM", "2");
         environment.put("PAXOS_LEARNER_RETENTION_INSTANCES", "5000");
+        // A learner shows what it has in memory too, which by default is four times as much.
+        environment.put("PAXOS_LEARNER_MEMORYINSTANCES", "65536");
         try (ProcessCluster cluster = ProcessCluster.up(new Synod(directory, environment), "--learners", "3")) {
             Feed feed = Feed.start(cluster.synod(), "-o", "256");
             cluster.kill("learner-2");
@@ -77,7 +79,8 @@ class LateLearnerIT {
         environment.put("PAXOS_QUORUM_TRIM", "2");
         environment.put("PAXOS_LEARNER_RETENTION_INSTANCES", "40000");
         environment.put("PAXOS_LEARNER_MEMORYINSTANCES", "4096");
-        try (ProcessCluster cluster = ProcessCluster.up(new Synod(directory, environment), "--learners", "3")) {
+        try (ProcessCluster cluster =
+                ProcessCluster.up(new Synod(directory, environment), "--acceptors", "1", "--learners", "3")) {
             cluster.kill("learner-2");
             cluster.wipe("learner-2");
             Feed feed = Feed.start(cluster.synod(), "-o", "256");
@@ -137,7 +140,8 @@ class LateLearnerIT {
     void learnersThatAreKilledAfterTrimsGoOnWhereTheyWere() {
         Map<String, String> environment = new HashMap<>(OFTEN_TRIMMED);
         environment.put("PAXOS_QUORUM_TRIM", "3");
-        try (ProcessCluster cluster = ProcessCluster.up(new Synod(directory, environment), "--learners", "3")) {
+        try (ProcessCluster cluster =
+                ProcessCluster.up(new Synod(directory, environment), "--acceptors", "1", "--learners", "3")) {
             Feed feed = Feed.start(cluster.synod(), "-o", "256");
             feed.writeUntilDelivered(cluster, "learner-0", 20_000);
             Await.until("acceptors trim", SOON, () -> {

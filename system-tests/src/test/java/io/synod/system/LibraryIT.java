@@ -37,10 +37,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The library of applications against a cluster of real processes. */
 @Tag(Tags.LIBRARY)
 @Tag(Tags.MAIN_PATH)
+@Isolated("its locks have short leases")
 class LibraryIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);

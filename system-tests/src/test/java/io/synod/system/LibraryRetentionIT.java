@@ -42,7 +42,7 @@ class LibraryRetentionIT {
     @BeforeAll
     static void start() throws IOException {
         cluster = ProcessCluster.up(new Synod(directory, Map.of("PAXOS_PROPOSER_MAXVALUESPERINSTANCE", "1")),
-                "--learners", "2");
+                "--acceptors", "1", "--learners", "2");
         try (var synod = connect()) {
             beginning = synod.log(Codec.TEXT).append("first").join();
             NAMES.forEach(name -> counter(synod, name).call().increment());

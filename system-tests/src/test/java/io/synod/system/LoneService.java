@@ -38,9 +38,8 @@ final class LoneService implements AutoCloseable {
     static LoneService start(ProcessCluster cluster, String service, Path configuration, String... arguments) {
         int dash = service.indexOf('-');
         Path data = cluster.synod().data();
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "-jar",
+        List<String> command = new ArrayList<>(Synod.quickJava());
+        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-jar",
                 Synod.executableJar(service.substring(0, dash)).toString(),
                 "--spring.config.additional-location=" + configuration.toUri(),
                 "--paxos.id=" + service.substring(dash + 1), "--server.port=" + cluster.httpPort(service),

@@ -10,9 +10,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A fifth of the datagrams to the acceptors is lost: nothing is lost or doubled, and nothing stalls for a second (F11). */
 @Tag(Tags.FAULTS)
+@Isolated("it bounds the longest stall")
 class LossIT {
 
     private static final Duration LOAD = Duration.ofSeconds(8);

@@ -90,7 +90,7 @@ class MixedLevelsIT {
 
     @Test
     void aBuildWithoutTheClustersLevelSaysWhichItNeeds() throws IOException {
-        try (ProcessCluster cluster = up(build(2, 2))) {
+        try (ProcessCluster cluster = ProcessCluster.up(new Synod(directory, build(2, 2).environment()))) {
             Synod later = build(3, 3);
             String problem = "the cluster speaks protocol level 2, and this build speaks only 3";
             requireRefused(later, problem);

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -27,6 +28,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Tag(Tags.CONSOLE)
 @Tag(Tags.MAIN_PATH)
+@Isolated("its queries need timely scrapes")
 class MonitoringIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

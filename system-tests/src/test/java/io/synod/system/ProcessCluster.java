@@ -13,9 +13,11 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +42,16 @@ final class ProcessCluster implements AutoCloseable {
     private static final int OFFSET_MIN = 3_000;
     private static final int OFFSET_MAX = 22_000;
 
+    /** Ports of two offsets do not meet if the offsets differ by this much within the hundred that lies between two roles. */
+    private static final int OFFSETS_APART = 10;
+    private static final int ROLES_APART = 100;
+    private static final int PORTS_SPAN = 1_500;
+    /** More offsets than are given out while one test runs beside others. */
+    private static final int OFFSETS_REMEMBERED = 24;
+    private static final Deque<Integer> RECENT_OFFSETS = new ArrayDeque<>();
+    /** A new cluster takes all processors while it starts, so tests that run side by side start theirs in turn. */
+    private static final Object STARTING = new Object();
+
     private final Synod synod;
     private final int portOffset;
     private final HttpClient http = HttpClient.newBuilder().connectTimeout(HTTP_MAX).build();
@@ -61,12 +73,18 @@ final class ProcessCluster implements AutoCloseable {
 
     /** As above, with a launcher that has a directory and an environment already. */
     static ProcessCluster up(Synod synod, String... options) {
-        int offset = freeOffset();
-        List<String> arguments = new ArrayList<>(List.of("up", "--port-offset", String.valueOf(offset)));
-        arguments.addAll(Arrays.asList(options));
-        ProcessCluster cluster = new ProcessCluster(synod, offset);
-        synod.run(arguments.toArray(String[]::new)).requireOk();
-        return cluster;
+        return start(synod, List.of("up"), options);
+    }
+
+    private static ProcessCluster start(Synod synod, List<String> command, String... options) {
+        synchronized (STARTING) {
+            int offset = freeOffset();
+            List<String> arguments = new ArrayList<>(command);
+            arguments.addAll(List.of("--port-offset", String.valueOf(offset)));
+            arguments.addAll(Arrays.asList(options));
+            synod.run(arguments.toArray(String[]::new)).requireOk();
+            return new ProcessCluster(synod, offset);
+        }
     }
 
     /** Starts a cluster from the files that one has left, at the ports that it had. */
@@ -77,23 +95,32 @@ final class ProcessCluster implements AutoCloseable {
 
     /** Starts a cluster whose log continues from a backup. */
     static ProcessCluster restored(Path directory, Path backup, String... options) {
-        Synod synod = new Synod(directory);
-        int offset = freeOffset();
-        List<String> arguments =
-                new ArrayList<>(List.of("restore", backup.toString(), "--port-offset", String.valueOf(offset)));
-        arguments.addAll(Arrays.asList(options));
-        synod.run(arguments.toArray(String[]::new)).requireOk();
-        return new ProcessCluster(synod, offset);
+        return start(new Synod(directory), List.of("restore", backup.toString()), options);
     }
 
-    /** Returns an offset at which the ports that a small cluster needs are free. */
+    /**
+     * Returns an offset at which the ports that a small cluster needs are free. It avoids the ports of recent offsets too, which
+     * are free while another test has killed a process.
+     */
     static int freeOffset() {
-        while (true) {
-            int offset = ThreadLocalRandom.current().nextInt(OFFSET_MIN, OFFSET_MAX);
-            if (UDP_PORTS.values().stream().allMatch(port -> isFree(port + offset))) {
-                return offset;
+        synchronized (RECENT_OFFSETS) {
+            while (true) {
+                int offset = ThreadLocalRandom.current().nextInt(OFFSET_MIN, OFFSET_MAX);
+                if (RECENT_OFFSETS.stream().noneMatch(recent -> mayMeet(recent, offset))
+                        && UDP_PORTS.values().stream().allMatch(port -> isFree(port + offset))) {
+                    RECENT_OFFSETS.addLast(offset);
+                    if (RECENT_OFFSETS.size() > OFFSETS_REMEMBERED) {
+                        RECENT_OFFSETS.removeFirst();
+                    }
+                    return offset;
+                }
             }
         }
+    }
+
+    private static boolean mayMeet(int offset, int other) {
+        int distance = Math.abs(offset - other);
+        return distance < PORTS_SPAN && (distance + OFFSETS_APART) % ROLES_APART < 2 * OFFSETS_APART;
     }
 
     private static boolean isFree(int firstPort) {
@@ -143,6 +170,14 @@ final class ProcessCluster implements AutoCloseable {
             return Long.parseLong(Files.readAllLines(synod.data().resolve("run").resolve(service + ".pid")).getFirst());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Starts the processes that an earlier test of a shared cluster has killed, if there are any. */
+    void startMissing() {
+        if (services().stream().map(this::pid).map(ProcessHandle::of)
+                .anyMatch(process -> process.map(CommandLines::of).orElse("").isEmpty())) {
+            synod.run("up").requireOk();
         }
     }
 

@@ -13,9 +13,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** What released versions stored opens whole: {@code docs/operations.md} lists their formats, and there is a fixture of each. */
 @Tag(Tags.STORAGE)
+@Isolated("its ports are fixed")
 class ReleasedDataIT {
 
     private static final int FIXTURE_PORT_OFFSET = 5_300;

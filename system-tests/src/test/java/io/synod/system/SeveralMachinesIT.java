@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
@@ -30,6 +31,7 @@ import org.testcontainers.utility.MountableFile;
  */
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 @Tag(Tags.INSTALL)
+@Isolated("its machines take the processors")
 class SeveralMachinesIT {
 
     private static final int HOSTS = 3;

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.integration.channel.DirectChannel;
 import org.springframework.integration.metadata.MetadataStoreListenerAdapter;
@@ -30,6 +31,7 @@ import org.springframework.messaging.support.GenericMessage;
 
 /** What Spring Integration's users look for, between two processes' connections to a cluster. */
 @Tag(Tags.LIBRARY)
+@Isolated("its locks have short leases")
 class SpringLibraryIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -42,7 +44,7 @@ class SpringLibraryIT {
 
     @BeforeAll
     static void start() {
-        cluster = ProcessCluster.up(directory, "--memory");
+        cluster = ProcessCluster.up(directory, "--memory", "--replicas", "1");
     }
 
     @AfterAll

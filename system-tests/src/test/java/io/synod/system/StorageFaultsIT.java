@@ -13,13 +13,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** One acceptor of three has a disk that is slow, full, broken or damaged: for real, on a file system of its own (F04 to F07). */
 @Tag(Tags.STORAGE)
+@Isolated("it bounds the longest stall")
 class StorageFaultsIT {
 
     private static final Duration SOON = Duration.ofSeconds(20);
@@ -38,27 +47,52 @@ class StorageFaultsIT {
     @TempDir
     private Path directory;
 
-    private Synod synod;
-
-    @BeforeEach
-    void launcher() {
-        synod = new Synod(directory, Map.of("PAXOS_ACCEPTOR_FREEBYTESMIN", "32MB"));
+    private static Synod launcher(Path directory) {
+        return new Synod(directory, Map.of("PAXOS_ACCEPTOR_FREEBYTESMIN", "32MB"));
     }
 
-    private SmallVolume volume() {
-        Requirement.VOLUME.orSkip(getClass(), SmallVolume.isPossible());
-        return SmallVolume.mount(store(), VOLUME_BYTES);
-    }
-
-    private Path store() {
+    private static Path store(Synod synod) {
         return synod.data().resolve("store").resolve(HARMED);
     }
 
-    /** F07: a sync takes two seconds, three times; the other acceptors make progress, and the leader stays. */
-    @Test
-    void aSlowDiskNeitherHoldsTheOthersUpNorMakesThemElect() {
-        try (SmallVolume volume = volume(); ProcessCluster cluster = ProcessCluster.up(synod, "--proposers", "2")) {
-            Feed feed = Feed.start(synod);
+    /** These tests share a cluster and a volume. The last breaks the volume for good. */
+    @Nested
+    @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+    class OnAVolume {
+
+        @TempDir
+        private static Path shared;
+
+        private static Synod synod;
+        @AutoClose
+        private static SmallVolume volume;
+        private static ProcessCluster cluster;
+
+        @BeforeAll
+        static void start() {
+            Requirement.VOLUME.orSkip(StorageFaultsIT.class, SmallVolume.isPossible());
+            synod = launcher(shared);
+            volume = SmallVolume.mount(store(synod), VOLUME_BYTES);
+            cluster = ProcessCluster.up(synod, "--proposers", "2");
+        }
+
+        @AfterAll
+        static void stop() {
+            if (cluster != null) {
+                cluster.close();
+            }
+        }
+
+        @BeforeEach
+        void heal() {
+            cluster.startMissing();
+        }
+
+        /** F07: a sync takes two seconds, three times; the other acceptors make progress, and the leader stays. */
+        @Test
+        @Order(1)
+        void aSlowDiskNeitherHoldsTheOthersUpNorMakesThemElect() {
+            Feed feed = Feed.continuing(cluster);
             write(cluster, feed);
             String leader = cluster.leader(PROPOSERS);
             String ballot = cluster.role(leader, "proposer").path("ballot").toString();
@@ -76,13 +110,12 @@ class StorageFaultsIT {
                     () -> cluster.role(HARMED, "acceptor").path("highestInstance").asLong() >= watermark);
             requireAll(cluster, feed);
         }
-    }
 
-    /** F06: the acceptor refuses new instances before the disk is full, says so, and takes them again when there is room. */
-    @Test
-    void aFullDiskIsSaidEarlyAndRecoversByItself() {
-        try (SmallVolume volume = volume(); ProcessCluster cluster = ProcessCluster.up(synod)) {
-            Feed feed = Feed.start(synod);
+        /** F06: the acceptor refuses new instances before the disk is full, says so, and takes them again when there is room. */
+        @Test
+        @Order(2)
+        void aFullDiskIsSaidEarlyAndRecoversByItself() {
+            Feed feed = Feed.continuing(cluster);
             write(cluster, feed);
             volume.fill(BYTES_LEFT);
             Await.until("the acceptor knows", SOON, () -> isNearlyFull(cluster));
@@ -101,21 +134,20 @@ class StorageFaultsIT {
             assertThat(cluster.log(HARMED)).contains("There is room on the disk again");
             requireAll(cluster, feed);
         }
-    }
 
-    /** F06: an acceptor that is started while its disk is full votes when there is room, by itself. */
-    @Test
-    void anAcceptorThatIsStartedOnAFullDiskVotesOnceThereIsRoom() {
-        try (SmallVolume volume = volume(); ProcessCluster cluster = ProcessCluster.up(synod)) {
-            Feed feed = Feed.start(synod);
+        /** F06: an acceptor that is started while its disk is full votes when there is room, by itself. */
+        @Test
+        @Order(3)
+        void anAcceptorThatIsStartedOnAFullDiskVotesOnceThereIsRoom() {
+            Feed feed = Feed.continuing(cluster);
             write(cluster, feed);
             cluster.kill(HARMED);
             // Without the native code that the last start unpacked, of which this one would have the room.
-            long room = store().toFile().getUsableSpace();
+            long room = store(synod).toFile().getUsableSpace();
             cluster.wipe(HARMED + "/store/native");
             // The system gives back what a process had mapped a moment after that process is gone.
             Await.until("there is room where that was", SOON,
-                    () -> store().toFile().getUsableSpace() > room + NATIVE_BYTES_MIN);
+                    () -> store(synod).toFile().getUsableSpace() > room + NATIVE_BYTES_MIN);
             volume.fill(HARDLY_ANY_LEFT);
 
             Synod.Running starting = synod.startWithPipe("start", "acceptor", "3");
@@ -130,17 +162,12 @@ class StorageFaultsIT {
                     () -> cluster.role(HARMED, "acceptor").path("status").asString("").equals("VOTING"));
             requireAll(cluster, feed);
         }
-    }
 
-    private static boolean isNearlyFull(ProcessCluster cluster) {
-        return cluster.role(HARMED, "acceptor").path("diskNearlyFull").asBoolean();
-    }
-
-    /** F05: a sync fails with an input/output error. */
-    @Test
-    void anAcceptorWhoseDiskFailsVotesNoMoreAndIsNotAlive() {
-        try (SmallVolume volume = volume(); ProcessCluster cluster = ProcessCluster.up(synod)) {
-            Feed feed = Feed.start(synod);
+        /** F05: a sync fails with an input/output error. */
+        @Test
+        @Order(4)
+        void anAcceptorWhoseDiskFailsVotesNoMoreAndIsNotAlive() {
+            Feed feed = Feed.continuing(cluster);
             write(cluster, feed);
             volume.breakDisk();
             write(cluster, feed);
@@ -153,16 +180,21 @@ class StorageFaultsIT {
         }
     }
 
+    private static boolean isNearlyFull(ProcessCluster cluster) {
+        return cluster.role(HARMED, "acceptor").path("diskNearlyFull").asBoolean();
+    }
+
     /** F04: a bit flips in the middle of what the acceptor had made durable. */
     @Test
     void aDamagedStoreRefusesTheStartAndNamesTheFile() {
+        Synod synod = launcher(directory);
         try (ProcessCluster cluster = ProcessCluster.up(synod)) {
             Feed feed = Feed.start(synod);
             for (int i = 0; i < 10; i++) {
                 write(cluster, feed);
             }
             cluster.kill(HARMED);
-            Path damaged = largestLog();
+            Path damaged = largestLog(store(synod));
             flipBit(damaged);
             for (int start = 0; start < 2; start++) {
                 Synod.Result refused = synod.run("start", "acceptor", "3");
@@ -175,8 +207,8 @@ class StorageFaultsIT {
         }
     }
 
-    private Path largestLog() {
-        try (Stream<Path> files = Files.walk(store())) {
+    private static Path largestLog(Path store) {
+        try (Stream<Path> files = Files.walk(store)) {
             return files.filter(file -> file.toString().endsWith(".log"))
                     .max(Comparator.comparingLong(StorageFaultsIT::size)).orElseThrow();
         } catch (IOException e) {

@@ -23,11 +23,12 @@ final class Synod {
     private static final String VERSION = property("synod.version");
     private static final Duration COMMAND_MAX = Duration.ofMinutes(2);
     /**
-     * Most tests spend most of their time on starting services, and end before C2 would pay. With these options a start takes
-     * three quarters of the processor time.
+     * JVM options for services whose start takes longer than their work. C2 would not pay, nor would the method handles that
+     * reflection makes for each of Spring's calls. A virtual thread keeps its carrier within a native reflective call, as when a
+     * controller waits for values, so there are more carriers than a test has such readers.
      */
-    private static final String QUICK_START = "-XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=600"
-            + " -XX:Tier3MinInvocationThreshold=300 -XX:Tier3CompileThreshold=6000 -Xms96m";
+    static final String QUICK_START = "-XX:TieredStopAtLevel=1 -Xms96m -Djdk.reflect.useNativeAccessorOnly=true"
+            + " -Djdk.virtualThreadScheduler.parallelism=16";
 
     private final Path script;
     private final boolean quickStart;
@@ -70,6 +71,15 @@ final class Synod {
             assertThat(exit).as("exit status; err: %s out: %s", err, out).isZero();
             return this;
         }
+    }
+
+    /** Returns the beginning of a command that starts a JVM with {@link #QUICK_START}. */
+    static List<String> quickJava() {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("-XX:+UseSerialGC");
+        command.addAll(List.of(QUICK_START.split(" ")));
+        return List.copyOf(command);
     }
 
     private static String property(String name) {

@@ -9,9 +9,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Faults of every kind under load, and the whole history checked afterwards (rules S7, S8, S9, L1). */
 @Tag(Tags.FAULTS)
+@Isolated("its load takes the processors")
 class TortureIT {
 
     private static final String MINUTES = "1.25";
@@ -23,19 +25,18 @@ class TortureIT {
 
     @Test
     void nothingIsLostOrDoubledWithASeedThatIsAlwaysTheSame() {
-        torture(1);
+        torture(new Synod(directory), 1);
     }
 
     /** The seed is in the build's output. */
     @Test
     void norWithASeedOfThisRunAlone() {
-        torture(ThreadLocalRandom.current().nextInt(SEEDS));
+        torture(Synod.asShipped(directory, Map.of()), ThreadLocalRandom.current().nextInt(SEEDS));
     }
 
-    private void torture(int seed) {
+    private static void torture(Synod synod, int seed) {
         System.err.println("TortureIT: seed " + seed);
-        Synod.Result result = Synod.asShipped(directory, Map.of())
-                .run(RUN_MAX, "torture", "--minutes", MINUTES, "--seed", String.valueOf(seed));
+        Synod.Result result = synod.run(RUN_MAX, "torture", "--minutes", MINUTES, "--seed", String.valueOf(seed));
         assertThat(result.exit()).as("seed %s: %s%s", seed, result.out(), result.err()).isZero();
         assertThat(result.out()).contains("seed " + seed + ": nothing went wrong").containsPattern("lock +[1-9]");
     }

@@ -6,12 +6,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Acceptors trim what the trim quorum of learners holds, and nothing else (rule S9). */
 @Tag(Tags.STORAGE)
+@Isolated("its steps must end before a learner counts as gone")
 class TrimIT {
 
     private static final Duration SOON = Duration.ofSeconds(40);
@@ -23,10 +31,46 @@ class TrimIT {
     @TempDir
     private Path directory;
 
+    /** The one that asked for trims, too: acceptors would be full four times over otherwise. */
     @Test
-    @Tag(Tags.MAIN_PATH)
-    void aTrimIsRefusedUntilAllLearnersHoldTheInstance() {
-        try (ProcessCluster cluster = ProcessCluster.up(directory, "--learners", "2")) {
+    void noReplicaThatDiesStopsTheOthers() {
+        Synod synod = new Synod(directory, Map.of("PAXOS_ACCEPTOR_STOREDINSTANCESMAX", "4096",
+                "PAXOS_LEARNER_TRIMEVERY", "1000", "PAXOS_PROPOSER_MAXVALUESPERINSTANCE", "1"));
+        try (ProcessCluster cluster = ProcessCluster.up(synod, "--memory", "--replicas", "3")) {
+            Feed feed = Feed.start(cluster.synod(), "-o", "64");
+            feed.write(2_000);
+            cluster.kill("replica-0");
+            feed.write(16_000);
+            feed.end().requireOk();
+            Logs.requireEachLineOnceInOrder(cluster, List.of("replica-1", "replica-2"), 18_000);
+        }
+    }
+
+    /** These tests share a cluster. The first needs an empty log. */
+    @Nested
+    @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+    class OfTwoLearners {
+
+        @TempDir
+        private static Path shared;
+
+        private static ProcessCluster cluster;
+
+        @BeforeAll
+        static void start() {
+            Synod synod = new Synod(shared, Map.of("PAXOS_LEARNER_EXCLUDEAFTER", GONE.toSeconds() + "s"));
+            cluster = ProcessCluster.up(synod, "--learners", "2");
+        }
+
+        @AfterAll
+        static void stop() {
+            cluster.close();
+        }
+
+        @Test
+        @Order(1)
+        @Tag(Tags.MAIN_PATH)
+        void aTrimIsRefusedUntilAllLearnersHoldTheInstance() {
             Feed feed = Feed.start(cluster.synod(), "-o", "64");
             feed.write(2_000);
             feed.end().requireOk();
@@ -54,33 +98,17 @@ class TrimIT {
             Logs.requireEachLineOnceInOrder(cluster, List.of("learner-0", "learner-1"), 2_002);
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
-    }
 
-    /** The one that asked for trims, too: acceptors would be full four times over otherwise. */
-    @Test
-    void noReplicaThatDiesStopsTheOthers() {
-        Synod synod = new Synod(directory, Map.of("PAXOS_ACCEPTOR_STOREDINSTANCESMAX", "4096",
-                "PAXOS_LEARNER_TRIMEVERY", "1000", "PAXOS_PROPOSER_MAXVALUESPERINSTANCE", "1"));
-        try (ProcessCluster cluster = ProcessCluster.up(synod, "--memory", "--replicas", "3")) {
-            Feed feed = Feed.start(cluster.synod(), "-o", "64");
-            feed.write(2_000);
-            cluster.kill("replica-0");
-            feed.write(16_000);
-            feed.end().requireOk();
-            Logs.requireEachLineOnceInOrder(cluster, List.of("replica-1", "replica-2"), 18_000);
-        }
-    }
-
-    /** An operator says that a learner is gone: that is heeded when acceptors have missed it for as long as is configured. */
-    @Test
-    void aLearnerThatIsGoneIsExcludedAfterATimeAndCountsAgainWhenItIsBack() {
-        Synod synod = new Synod(directory, Map.of("PAXOS_LEARNER_EXCLUDEAFTER", GONE.toSeconds() + "s"));
-        try (ProcessCluster cluster = ProcessCluster.up(synod, "--learners", "2")) {
-            Feed feed = Feed.start(synod, "-o", "64");
+        /** An operator says that a learner is gone: that is heeded when acceptors have missed it for as long as is configured. */
+        @Test
+        @Order(2)
+        void aLearnerThatIsGoneIsExcludedAfterATimeAndCountsAgainWhenItIsBack() {
+            Synod synod = cluster.synod();
+            Feed feed = Feed.continuing(cluster);
             cluster.kill("learner-1");
             feed.write(2_000);
             feed.end().requireOk();
-            Await.until("learner-0 delivers them", SOON, () -> cluster.valuesDelivered("learner-0") >= 2_000);
+            Await.until("learner-0 delivers them", SOON, () -> cluster.valuesDelivered("learner-0") >= feed.lines());
             long instance = cluster.delivered("learner-0");
 
             Http.Answer blocked = trim(cluster, instance);
@@ -101,8 +129,8 @@ class TrimIT {
                     .doesNotContain("waits for");
 
             synod.run("start", "learner", "2").requireOk();
-            synod.run("submit", "2001").requireOk();
-            Logs.requireEachLineOnceInOrder(cluster, List.of("learner-0", "learner-1"), 2_001);
+            synod.run("submit", String.valueOf(feed.lines() + 1)).requireOk();
+            Logs.requireEachLineOnceInOrder(cluster, List.of("learner-0", "learner-1"), feed.lines() + 1);
             assertThat(cluster.log("learner-1")).contains("another learner must give it");
             assertThat(synod.run("status").out()).doesNotContain("trim without");
             requireCounts(cluster, "learner-1");
@@ -114,7 +142,7 @@ class TrimIT {
     private static void requireCounts(ProcessCluster cluster, String learner) {
         cluster.signal(learner, "STOP");
         long before = cluster.delivered("learner-0");
-        cluster.synod().run("submit", "2002").requireOk();
+        cluster.synod().run("submit", "held up").requireOk();
         Await.until("learner-0 delivers it", SOON, () -> cluster.delivered("learner-0") > before);
         long beyond = cluster.delivered("learner-0");
         Http.Answer blocked = trim(cluster, beyond);
