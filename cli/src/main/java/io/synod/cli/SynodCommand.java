@@ -67,8 +67,6 @@ public final class SynodCommand implements Runnable {
             KclientCommand.class, LearnerCommand.class, SimulateCommand.class, TortureCommand.class,
             FailoverCommand.class, ReconfigureCommand.class, TokenCommand.class, RunCommand.class,
             CompletionCommand.class, VersionCommand.class, HelpCommand.class);
-    /** These commands describe the others, and so need all of them. */
-    private static final List<Class<?>> DESCRIBING = List.of(CompletionCommand.class, HelpCommand.class);
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
@@ -88,11 +86,11 @@ public final class SynodCommand implements Runnable {
         return commandLine(COMMANDS);
     }
 
-    /** Returns a command line that has what these arguments need. Reading the options of all commands would delay each start. */
+    /** Returns a command line that has what these arguments need. Only help needs the options of other commands, and reading them takes time. */
     static CommandLine commandLineFor(String... args) {
         for (Class<?> command : COMMANDS) {
             if (args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0])
-                    && !DESCRIBING.contains(command)) {
+                    && command != HelpCommand.class) {
                 return commandLine(List.of(command));
             }
         }

@@ -46,8 +46,8 @@ class SynodCommandTests {
     }
 
     @Test
-    void helpCompletionAndTyposKnowEveryCommand() {
-        for (String first : new String[] {"help", "completion", "--help", "staus"}) {
+    void helpAndTyposKnowEveryCommand() {
+        for (String first : new String[] {"help", "--help", "staus"}) {
             assertThat(SynodCommand.commandLineFor(first).getSubcommands()).as(first)
                     .containsOnlyKeys(SynodCommand.commandLine().getSubcommands().keySet());
         }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,14 +29,18 @@ class LauncherIT {
     void aClusterGoesUpIsWatchedMendedAndLeavesNothingBehind() throws IOException {
         Path directory = Files.createDirectory(temporary.resolve("a directory with blanks"));
         List<ProcessHandle> processes;
-        try (ProcessCluster cluster = ProcessCluster.up(Synod.asShipped(directory, Map.of()))) {
-            Synod synod = cluster.synod();
+        Synod synod = Synod.asShipped(directory, Map.of());
+        CompletableFuture<Synod.Result> meanwhile = CompletableFuture.supplyAsync(() -> upDuringUp(synod));
+        try (ProcessCluster cluster = ProcessCluster.up(synod)) {
+            assertThat(meanwhile.join().err()).containsAnyOf("the cluster takes values", "a cluster runs here already");
             assertThat(cluster.services())
                     .containsExactly("acceptor-0", "acceptor-1", "acceptor-2", "client-0", "learner-0", "proposer-0");
             processes = cluster.services().stream().map(cluster::pid).map(ProcessHandle::of).map(Optional::orElseThrow)
                     .toList();
 
             assertThat(processes).allMatch(process -> CommandLines.of(process).contains("-Dsynod.service="));
+            assertThat(cluster.services()).as("each process is started once")
+                    .allMatch(service -> cluster.log(service).split(" - Starting ", -1).length == 2);
             assertThat(synod.run("status").requireOk().out()).contains("leader").doesNotContain("down");
             secondUpSaysSo(synod);
             aKilledProcessIsSeenAndBroughtBack(cluster);
@@ -45,9 +50,15 @@ class LauncherIT {
             aReaderThatIsGoneIsNoFailure(synod);
         }
         assertThat(processes).allMatch(process -> CommandLines.of(process).isEmpty());
-        Synod synod = new Synod(directory);
         assertThat(synod.run("status").exit()).isEqualTo(5);
         assertThat(synod.run("stop").requireOk().out()).contains("nothing to stop");
+    }
+
+    /** With few processors the first command has not started all processes yet, so both commands want to start the others. */
+    private static Synod.Result upDuringUp(Synod synod) {
+        Await.until("the first process is started", Duration.ofMinutes(2),
+                () -> Files.exists(synod.data().resolve("run/learner-0.pid")));
+        return synod.run("up");
     }
 
     private static void secondUpSaysSo(Synod synod) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The script {@code synod} as a user runs it, with a data directory of its own. It never builds: what is tested is what the
@@ -34,7 +35,7 @@ final class Synod {
     private final boolean quickStart;
     private final Path directory;
     private final Map<String, String> environment;
-    private int commands;
+    private final AtomicInteger commands = new AtomicInteger();
 
     /** @param directory an empty directory, where commands run; the cluster's data lie in {@code data} below it */
     Synod(Path directory) {
@@ -53,7 +54,7 @@ final class Synod {
         this.environment = Map.copyOf(environment);
     }
 
-    /** Returns a launcher whose services have the JVM options that users get: for tests of the start itself, and under load. */
+    /** Returns a launcher whose services have the JVM options that users get: for tests of the start itself, and of speed under load. */
     static Synod asShipped(Path directory, Map<String, String> environment) {
         return asShipped(ROOT.resolve("synod"), directory, environment);
     }
@@ -134,7 +135,7 @@ final class Synod {
     private Running start(Redirect input, String... arguments) {
         List<String> command = new ArrayList<>(List.of(script.toString()));
         command.addAll(List.of(arguments));
-        int number = ++commands;
+        int number = commands.incrementAndGet();
         Path out = directory.resolve("command-" + number + ".out");
         Path err = directory.resolve("command-" + number + ".err");
         ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile())

@@ -53,6 +53,11 @@ record DataDirectory(Path path) {
         return path.resolve("cluster.properties");
     }
 
+    /** The file that a command locks while it starts a process and writes its pid file. */
+    Path startLockFile() {
+        return runDirectory().resolve("start.lock");
+    }
+
     Path pidFile(ServiceName service) {
         return runDirectory().resolve(service + ".pid");
     }

@@ -8,8 +8,11 @@ import io.synod.protocol.RoleType;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,8 +50,25 @@ final class LocalCluster {
         return HexFormat.of().formatHex(random);
     }
 
-    /** Starts a process and notes it; it outlives this one. Its log continues the last one. */
+    /**
+     * Starts a process and notes it, unless another command has started it meanwhile. The process outlives this one, and its log
+     * continues the last one.
+     */
     void start(ServiceName service) throws IOException {
+        Path lock = data.startLockFile();
+        Files.createDirectories(lock.getParent());
+        // The lock of a file keeps other processes out, but not other threads.
+        synchronized (LocalCluster.class) {
+            try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                    FileLock _ = channel.lock()) {
+                if (data.living(service) == null) {
+                    launch(service);
+                }
+            }
+        }
+    }
+
+    private void launch(ServiceName service) throws IOException {
         String token = randomHex(8);
         Path log = data.logFile(service);
         Files.createDirectories(log.getParent());

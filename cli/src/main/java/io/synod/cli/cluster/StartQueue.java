@@ -1,7 +1,9 @@
 package io.synod.cli.cluster;
 
+import io.synod.protocol.NodeType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +27,9 @@ final class StartQueue {
     /** @param processors how many may start at a time; at least 1 */
     StartQueue(List<ServiceName> services, int processors) {
         this.processors = processors;
-        this.queued = new ArrayDeque<>(services);
+        // Learners come first. Acceptors that have lost their stores then hear of the former log before they can form a new one.
+        this.queued = new ArrayDeque<>(services.stream()
+                .sorted(Comparator.comparing(service -> service.type() != NodeType.LEARNER)).toList());
     }
 
     /** Returns the services that the caller is to start now. */

@@ -132,7 +132,8 @@ final class StartUp {
                 }
             }
             List<ServiceName> unready = queue.unready();
-            requireTime("not ready: " + join(unready), queue.starting());
+            List<ServiceName> late = queue.starting().isEmpty() ? unready : queue.starting();
+            requireTime("not ready: " + join(late), queue.starting());
             progress.state("%6.1f s  %d of %d ready; waiting for %s".formatted(seconds(),
                     services.size() - unready.size(), services.size(), join(unready)));
         }

@@ -10,7 +10,7 @@ class StartQueueTests {
 
     private static final ServiceName FIRST = new ServiceName(NodeType.ACCEPTOR, 0);
     private static final ServiceName SECOND = new ServiceName(NodeType.ACCEPTOR, 1);
-    private static final ServiceName THIRD = new ServiceName(NodeType.LEARNER, 0);
+    private static final ServiceName THIRD = new ServiceName(NodeType.PROPOSER, 0);
     private static final List<ServiceName> ALL = List.of(FIRST, SECOND, THIRD);
 
     @Test
@@ -35,6 +35,12 @@ class StartQueueTests {
         assertThat(queue.takeDue(StartQueue.TURN_NANOS - 1)).isEmpty();
         assertThat(queue.takeDue(StartQueue.TURN_NANOS)).containsExactly(SECOND);
         assertThat(queue.starting()).containsExactly(FIRST, SECOND);
+    }
+
+    @Test
+    void learnersStartBeforeAcceptors() {
+        ServiceName learner = new ServiceName(NodeType.LEARNER, 0);
+        assertThat(new StartQueue(List.of(FIRST, SECOND, learner), 2).takeDue(0)).containsExactly(learner, FIRST);
     }
 
     @Test
