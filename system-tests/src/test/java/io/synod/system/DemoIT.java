@@ -23,7 +23,9 @@ class DemoIT {
     @Test
     void anInterruptedDemoLeavesNothingBehind() throws IOException {
         Synod.Running demo = synod().startWithPipe("demo");
-        Await.until("a process is ready", Duration.ofMinutes(2), () -> demo.err().contains("is ready"));
+        // With few processors some processes run by now, others are starting, and the rest wait for their turn.
+        Await.until("three processes are ready", Duration.ofMinutes(2),
+                () -> demo.err().lines().filter(line -> line.endsWith("is ready")).count() >= 3);
         assertThat(demo.process().supportsNormalTermination()).isTrue();
         demo.process().destroy();
         assertThat(demo.await(Duration.ofMinutes(1)).exit()).isNotZero();

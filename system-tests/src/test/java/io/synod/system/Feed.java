@@ -29,8 +29,8 @@ final class Feed {
     }
 
     /** Starts a feed whose lines follow those that the feeds before it, which have ended, put into a shared cluster. */
-    static Feed continuing(ProcessCluster cluster) {
-        Feed feed = start(cluster.synod());
+    static Feed continuing(ProcessCluster cluster, String... options) {
+        Feed feed = start(cluster.synod(), options);
         feed.lines = Math.toIntExact(cluster.valuesDelivered("learner-0"));
         return feed;
     }

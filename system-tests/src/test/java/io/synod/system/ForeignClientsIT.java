@@ -46,8 +46,7 @@ class ForeignClientsIT {
     void f22APageInABrowserAndAScriptThatAreCutOffSeeEachValueOnceInOrder() {
         HttpServer pages = pages();
         String origin = "http://127.0.0.1:" + pages.getAddress().getPort();
-        try (ProcessCluster cluster =
-                up(origin)) {
+        try (ProcessCluster cluster = up(origin)) {
             Feed feed = Feed.start(cluster.synod());
             while (feed.lines() < VALUES) {
                 feed.write(CHUNK);
@@ -80,8 +79,7 @@ class ForeignClientsIT {
         Requirement.CHROMIUM.orSkip(getClass(), Browser.isPossible());
         HttpServer pages = pages();
         String origin = "http://127.0.0.1:" + pages.getAddress().getPort();
-        try (ProcessCluster cluster =
-                up(origin);
+        try (ProcessCluster cluster = up(origin);
                 Browser browser = Browser.start(profile)) {
             int port = cluster.httpPort("client-0");
             assertThat(script("submit.py", port, SUBMITTED)).isEmpty();

@@ -42,7 +42,7 @@ final class ProcessCluster implements AutoCloseable {
     private static final int OFFSET_MIN = 3_000;
     private static final int OFFSET_MAX = 22_000;
 
-    /** Ports of two offsets do not meet if the offsets differ by this much within the hundred that lies between two roles. */
+    /** Two offsets may share ports if their distance is nearer than this to a multiple of the distance between two roles. */
     private static final int OFFSETS_APART = 10;
     private static final int ROLES_APART = 100;
     private static final int PORTS_SPAN = 1_500;

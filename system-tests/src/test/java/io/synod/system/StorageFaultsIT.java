@@ -83,8 +83,11 @@ class StorageFaultsIT {
             }
         }
 
+        /** A test that failed may have left the volume frozen or full. */
         @BeforeEach
         void heal() {
+            volume.thaw();
+            volume.free();
             cluster.startMissing();
         }
 

@@ -104,7 +104,7 @@ class TrimIT {
         @Order(2)
         void aLearnerThatIsGoneIsExcludedAfterATimeAndCountsAgainWhenItIsBack() {
             Synod synod = cluster.synod();
-            Feed feed = Feed.continuing(cluster);
+            Feed feed = Feed.continuing(cluster, "-o", "64");
             cluster.kill("learner-1");
             feed.write(2_000);
             feed.end().requireOk();
