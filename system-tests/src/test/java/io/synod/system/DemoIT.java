@@ -12,9 +12,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The demo leaves nothing behind when it is interrupted. {@link DistributionIT} runs it to its end. */
 @Tag(Tags.INSTALL)
+@Isolated("the demo takes the processors")
 class DemoIT {
 
     @TempDir

@@ -17,10 +17,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The archive as its users have it: unpacked in an empty folder, by a user without anything of the sources. */
 @Tag(Tags.INSTALL)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Isolated("the demo takes the processors")
 class DistributionIT {
 
     private static final Duration UNPACKED_MAX = Duration.ofMinutes(1);

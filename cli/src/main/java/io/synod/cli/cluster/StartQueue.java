@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class StartQueue {
 
     /** A service that is not ready after this time may wait for something else, such as room on its disk, so the next one starts. */
-    static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(8);
+    static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private final int processors;
     private final Deque<ServiceName> queued;
