@@ -339,8 +339,8 @@ class LibraryIT {
             assertThat(second.fencingNumber()).isGreaterThan(first.fencingNumber());
             second.close();
 
-            // Nobody renews it, as if its process had died.
-            Lease silent = here.tryAcquire("orders", Duration.ZERO, Duration.ofMillis(500), false);
+            // The other process's release may not be in the log yet. Nobody renews this lease, as if its process had died.
+            Lease silent = here.tryAcquire("orders", SOON, Duration.ofMillis(500), false);
             Lease heir = there.acquire("orders");
             assertThat(Objects.requireNonNull(silent).isHeld()).isFalse();
             assertThat(silent.renew(Duration.ofMillis(500))).isFalse();
