@@ -219,14 +219,25 @@ class WebSocketTests {
             } else {
                 long instance = value.instance();
                 assertThat(turn % 5 == 4 || instance == asked).isTrue();
-                for (int i = 1; i < 500; i++) {
-                    assertThat(received.next().instance()).isEqualTo(instance + i);
-                }
+                requireNoSilentGap(received, instance, instance + 500);
             }
             socket.abort();
         }
         assertThat(gone).isPositive();
         awaitNoSubscribers();
+    }
+
+    /** The log's beginning may overtake a subscriber after its first values too. Then it is told, and what it lacks is gone. */
+    private void requireNoSilentGap(ReceivedValues received, long first, long end) throws Exception {
+        for (long expected = first + 1; expected < end; expected++) {
+            ReceivedValues.Value value = received.next();
+            if (value.isEnd()) {
+                assertThat(value.text()).startsWith("4410 first retained instance is ");
+                assertThat(log.first()).isGreaterThan(expected);
+                return;
+            }
+            assertThat(value.instance()).isEqualTo(expected);
+        }
     }
 
     @Test
