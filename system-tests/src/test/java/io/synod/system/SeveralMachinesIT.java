@@ -38,7 +38,7 @@ class SeveralMachinesIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final long BYTES_MAX = 170_000_000;
     private static final Pattern BLOCK = Pattern.compile("```(sh|yaml)\n(.*?)```", Pattern.DOTALL);
-    private static final String FOLDER = "/root/synod-files";
+    private static final String FOLDER = "/synod-files";
     /** Starts units as systemd would, by their own lines. */
     private static final String SYSTEMCTL = """
             #!/bin/bash
