@@ -85,6 +85,16 @@ class LearnerRules {
     }
 
     /**
+     * Returns the instance that must be delivered before a read is served: the highest of the lowest answers that are
+     * enough (rule M11).
+     *
+     * @param answers one of each acceptor that has answered, rising; at least {@code needed}
+     */
+    long readsThrough(long[] answers, int needed) {
+        return answers[needed - 1];
+    }
+
+    /**
      * Returns the question that serves a read which comes now: the next one, since answers to the one under way may be older than the
      * read (rule M12).
      *

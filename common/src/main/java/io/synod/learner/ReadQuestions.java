@@ -9,12 +9,13 @@ import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.role.Effects;
 import io.synod.role.RoundTripEstimator;
+import java.util.Arrays;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out how far this learner must deliver before it may answer a read (rules M11 to M13). What was delivered anywhere was accepted by
- * a phase-2 quorum, so the highest instance that any N - q2 + 1 acceptors have accepted is no lower. No leader, lease or clock is
+ * a phase-2 quorum, so the highest instance that any N - q2 + 1 acceptors have accepted is no lower. Any such set will do, so a read waits for the lowest: an acceptor may name an instance that is never decided, and die. No leader, lease or clock is
  * part of it. One question is under way at a time, and serves all reads that came before it was first sent.
  */
 final class ReadQuestions {
@@ -38,7 +39,16 @@ final class ReadQuestions {
     /** The number of the membership whose acceptors are asked. */
     private int askedNumber;
     private int answered;
+
+    /** By acceptor: the lowest instance that it has named in an answer to this question. */
+    private final long[] answers = new long[Quorums.ACCEPTORS_MAX];
+
+    /** The last instance that former members decided, which those that are asked need not have accepted. */
+    private long lastOfFormer;
+
+    /** With enough answers, the instance that must be delivered. */
     private long highest;
+
     private boolean repeated;
     private long sentNanos;
     private long waitNanos;
@@ -77,15 +87,34 @@ final class ReadQuestions {
         if (!repeated && answered == 0) {
             roundTrip.onSample(nowNanos - sentNanos);
         }
+        answers[acceptor] = hasAnswered(acceptor) ? Math.min(answers[acceptor], answer.highest()) : answer.highest();
         answered |= 1 << acceptor;
-        highest = Math.max(highest, answer.highest());
+        if (isAnswered()) {
+            highest = Math.max(lastOfFormer, rules.readsThrough(sortedAnswers(), rules.answersNeeded(quorums)));
+        }
     }
 
-    /** Whether the newest members include an acceptor's store; any does where those of this log are not known. */
+    private boolean hasAnswered(int acceptor) {
+        return (answered & 1 << acceptor) != 0;
+    }
+
+    private long[] sortedAnswers() {
+        long[] sorted = new long[Integer.bitCount(answered)];
+        for (int acceptor = 0, next = 0; next < sorted.length; acceptor++) {
+            if (hasAnswered(acceptor)) {
+                sorted[next++] = answers[acceptor];
+            }
+        }
+        Arrays.sort(sorted);
+        return sorted;
+    }
+
+    /** Whether the newest members include an acceptor's store; any of a configured acceptor does where those of this log are not known. */
     private boolean isOfMember(int acceptor, StorageId store) {
         Memberships known = memberships;
         return known == null || known.number() == 0 || !known.logId().equals(logId)
-                || rules.isOfMember(known.newest(), acceptor, store);
+                ? layout.acceptorIds().contains(acceptor)
+                : rules.isOfMember(known.newest(), acceptor, store);
     }
 
     private boolean isAnswered() {
@@ -134,8 +163,8 @@ final class ReadQuestions {
         logId = log;
         answered = 0;
         askedNumber = membershipNumber();
-        // What was decided before the newest members took over they need not have accepted.
-        highest = askedNumber > 1 && memberships != null ? memberships.start() - 1 : 0;
+        lastOfFormer = askedNumber > 1 && memberships != null ? memberships.start() - 1 : 0;
+        highest = lastOfFormer;
         repeated = false;
         waitNanos = Math.clamp(roundTrip.rtoNanos(), REPEAT_NANOS_MIN, REPEAT_NANOS_MAX);
         send(nowNanos, effects);
@@ -146,13 +175,14 @@ final class ReadQuestions {
         sentNanos = nowNanos;
         ReadQuestion question = new ReadQuestion(number, logId);
         for (int acceptor = 0; acceptor < layout.acceptors(); acceptor++) {
-            if ((answered & 1 << acceptor) == 0 && layout.acceptorIds().contains(acceptor)) {
+            if (!hasAnswered(acceptor) && layout.acceptorIds().contains(acceptor)) {
                 effects.send(layout.acceptor(acceptor), question);
             }
         }
     }
 
+    /** Until the read is served, each further answer may lower what it waits for. */
     long nextDeadlineNanos() {
-        return underWay && !isAnswered() ? sentNanos + waitNanos : Long.MAX_VALUE;
+        return underWay && Integer.bitCount(answered) < quorums.acceptors() ? sentNanos + waitNanos : Long.MAX_VALUE;
     }
 }

@@ -98,7 +98,7 @@ class ReadQuestionsTests {
         answer(1, read, LearnerHarness.LOG, new StorageId(1, 10), 0);
         assertThat(served()).isEmpty();
         answer(1, read, LearnerHarness.LOG, new StorageId(2, 10), 0);
-        assertThat(served()).as("it rejoined").containsExactly(read);
+        assertThat(served()).as("an earlier build let it rejoin").containsExactly(read);
     }
 
     /** Members change while a question is under way: it keeps its number, so late answers to what was asked before come too. */
@@ -120,7 +120,7 @@ class ReadQuestionsTests {
         assertThat(served()).as("acceptor 0 has left").isEmpty();
         answer(1, read, LearnerHarness.LOG, new StorageId(2, 10), 0);
         answer(2, read, LearnerHarness.LOG, new StorageId(2, 10), 0);
-        assertThat(served()).as("nobody rejoins once members have changed").isEmpty();
+        assertThat(served()).as("a later generation counts only among the first members").isEmpty();
         answer(3, read, 0);
         assertThat(served()).containsExactly(read);
     }
@@ -138,7 +138,22 @@ class ReadQuestionsTests {
         answer(2, read, 0);
         harness.forget();
         harness.pass(1_000 * LearnerHarness.MILLIS);
-        assertThat(harness.sent(ReadQuestion.class)).as("it is answered").isEmpty();
+        assertThat(harness.sent(ReadQuestion.class)).as("it is served").isEmpty();
+    }
+
+    /** An acceptor may name an instance that is never decided, and die. The first answer of the third is lost. */
+    @Test
+    void m11AReadWaitsForTheLowestAnswersThatAreEnoughAndAsksTheOthersAgain() {
+        long read = ask();
+        answer(0, read, 4);
+        answer(1, read, 0);
+        assertThat(harness.learner.readWait().instance()).isEqualTo(4);
+        harness.forget();
+        harness.pass(300 * LearnerHarness.MILLIS);
+        assertThat(harness.sentToAcceptor(2, ReadQuestion.class)).isNotEmpty();
+        assertThat(served()).isEmpty();
+        answer(2, read, 0);
+        assertThat(served()).containsExactly(read);
     }
 
     @Test
