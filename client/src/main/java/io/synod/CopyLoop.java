@@ -165,7 +165,7 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
                 restored = newest.instance();
                 failCalls(missed(), call -> call.isWithin(newest.instance()));
                 schedule.restored(newest.instance());
-                progress.reach(newest.instance());
+                progress.reach(newest.log(), newest.instance());
                 return LogFeed.at(learners, local, Position.of(newest.log(), newest.instance() + 1, 0));
             } catch (IOException e) {
                 if (closed || System.nanoTime() > deadline) {
@@ -225,12 +225,13 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
     @Override
     public void complete(long next) {
         long last = next - 1;
-        if (last <= progress.applied()) {
+        LogFeed open = feed;
+        if (open == null) {
             return;
         }
-        progress.reach(last);
-        LogFeed open = feed;
-        if (open != null) {
+        boolean isNew = last > progress.applied();
+        progress.reach(open.log(), last);
+        if (isNew) {
             schedule.complete(open.log(), last, copy::save);
         }
     }

@@ -1,5 +1,6 @@
 package io.synod;
 
+import io.synod.protocol.LogId;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,7 @@ final class Progress {
 
     private final PriorityQueue<Waiting> waiting = new PriorityQueue<>(Comparator.comparingLong(Waiting::instance));
     private volatile long applied;
+    private volatile LogId log = LogId.UNKNOWN;
     private @Nullable RuntimeException failure;
 
     /** The last instance of which every command was applied; 0 for none. */
@@ -19,8 +21,16 @@ final class Progress {
         return applied;
     }
 
-    /** Everything up to an instance was applied. */
-    void reach(long instance) {
+    /** The log of which the copy's state is a part, as a learner has confirmed; unknown before anything was applied. */
+    LogId log() {
+        return log;
+    }
+
+    /** Everything up to an instance of a log was applied. A log that continues the former one may begin with what was. */
+    void reach(LogId of, long instance) {
+        if (!of.equals(log)) {
+            log = of;
+        }
         if (instance <= applied) {
             return;
         }

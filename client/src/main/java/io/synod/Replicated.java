@@ -49,7 +49,7 @@ public final class Replicated<T> implements AutoCloseable {
         this.callbacks = appender::callBack;
         this.loop = new CopyLoop(name, copy, learners, appender.localLog(), caller, calls);
         this.turns = new Turns<>(
-                () -> appender.readPoints().ask().thenCompose(last -> loop.progress().reached(last.instance())),
+                new ReadBarrier(() -> appender.readPoints().ask(), loop.progress(), ReadBarrier.PATIENCE)::pass,
                 this::submitTurn);
         this.call = copy.proxy((method, arguments) -> copy.operation(method).isCommand()
                 ? await(submit(copy.encode(method, arguments), Sending.AWAITED)).get()
