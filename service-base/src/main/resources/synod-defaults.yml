@@ -73,10 +73,10 @@ management:
           status:
             order: down, up, unknown
         readiness:
-          include: readinessState, loop, transport, storage
+          include: readinessState, loop, transport, storage, removal
         # For the readiness probe of Kubernetes, by which it counts whom it may disrupt: also down while an acceptor is out or rejoins.
         member:
-          include: readinessState, loop, transport, storage, membership
+          include: readinessState, loop, transport, storage, removal, membership
   health:
     defaults:
       enabled: false

@@ -73,7 +73,6 @@ final class LogFollower {
             end();
             return;
         }
-        known.useLevel(decided.level());
         // The rolling hash, which the checksum is for, is compared among learners only.
         List<Run> runs = known.apply(decided.instance(), 0, decided.batch());
         LocalReader.Part part = new LocalReader.Part(decided.instance(), runs, bytes(decided));

@@ -6,7 +6,6 @@ import io.synod.learner.Decided;
 import io.synod.learner.LogState;
 import io.synod.learner.Run;
 import io.synod.protocol.Bytes;
-import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.SessionLimits;
@@ -57,7 +56,7 @@ class LogFollowerTests {
     }
 
     private Decided decided(int instance) {
-        return new Decided(instance, Levels.CURRENT, batches.get(instance - 1));
+        return new Decided(instance, batches.get(instance - 1));
     }
 
     private void requireWhole(LocalReader reader, int first, int last) {
@@ -113,10 +112,10 @@ class LogFollowerTests {
         follower.begin(LOG, LogState.empty());
         EntryWriter writer = new EntryWriter(64);
         writer.genesis(new LogEntry.Genesis(SessionLimits.DEFAULT));
-        follower.accept(new Decided(1, Levels.CURRENT, writer.take()));
+        follower.accept(new Decided(1, writer.take()));
         Bytes large = Bytes.wrap(new byte[1 << 20]);
         for (int instance = 2; follower.hasReaders() && instance < 1_000; instance++) {
-            follower.accept(new Decided(instance, Levels.CURRENT, large));
+            follower.accept(new Decided(instance, large));
         }
         assertThat(follower.hasReaders()).isFalse();
         assertThat(reader.isEnded()).isTrue();

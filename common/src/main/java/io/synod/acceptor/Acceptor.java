@@ -27,9 +27,6 @@ import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
-import io.synod.protocol.message.Rejoin;
-import io.synod.protocol.message.RejoinRange;
-import io.synod.protocol.message.RejoinReply;
 import io.synod.protocol.message.Report;
 import io.synod.protocol.message.ResendRequest;
 import io.synod.protocol.message.TrimRequest;
@@ -47,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * each has at most one accepted batch, that of the highest ballot. It serves rules S1, S3, S5, S9 and S10 of
  * {@code docs/protocol.md}; rule S2 follows from the type of each message (see {@link io.synod.role.Durability}).
  *
- * <p>Its parts: {@link LogFormation} says whether it votes, {@link Rejoining} brings it back if it lost its store, {@link AcceptedBatches}
+ * <p>Its parts: {@link LogFormation} says whether it votes,  {@link AcceptedBatches}
  * remembers what it accepted, {@link PromisePages} tells that to proposers, {@link Registrations} knows who is sent what it accepts,
  * {@link Trimming} drops what learners have.
  */
@@ -63,7 +60,7 @@ public class Acceptor implements Role {
     /** What that becomes when the commit under way is durable. */
     private long highestInCommit;
     private final LogFormation formation;
-    private final Rejoining rejoining;
+
     private final PromisePages pages;
     private final Registrations registrations;
     private final Trimming trimming;
@@ -106,7 +103,6 @@ public class Acceptor implements Role {
                 recovered);
         accepted = new AcceptedBatches(settings, recovered);
         highestDurable = accepted.highest();
-        rejoining = new Rejoining(settings, rules, formation, accepted, recovered.rejoin(), random);
         pages = new PromisePages(settings, rules, accepted, formation);
         trimming = new Trimming(settings, rules, formation, accepted, counters);
         promised = recovered.promised();
@@ -128,7 +124,6 @@ public class Acceptor implements Role {
             effects.adopt(stored == null ? formation.remembered() : stored);
         }
         formation.ask(peers.acceptors(), effects);
-        rejoining.ask(peers.acceptors(), effects);
         afterFormation(nowNanos, effects);
         trimming.start(nowNanos);
         sendBeacon(nowNanos, effects);
@@ -177,27 +172,26 @@ public class Acceptor implements Role {
                 afterFormation(nowNanos, effects);
             }
             case FormReply reply -> {
-                rejoining.onNamed(from);
                 formation.onFormReply(from.id(), reply, effects);
                 afterFormation(nowNanos, effects);
             }
-            case Rejoin rejoin -> rejoining.onRejoin(from, rejoin, promised, effects);
-            case RejoinReply reply -> onRejoinReply(from, reply, nowNanos, effects);
-            case RejoinRange range -> onRejoinRange(from, range, nowNanos, effects);
         }
     }
 
     @Override
     public void onMemberships(Memberships newMemberships, long nowNanos, Effects effects) {
+        int writes = effects.writes().size();
         formation.onMemberships(newMemberships, effects);
         memberships = newMemberships;
         peers.use(newMemberships);
         registrations.useAlways(peers.proposersAndLearners());
         trimming.use(newMemberships, nowNanos);
-        boolean isNewer = stored == null || newMemberships.number() > stored.number();
-        if (isNewer && newMemberships.logId().isKnown() && newMemberships.logId().equals(formation.logId())) {
-            stored = newMemberships;
-            effects.write(new AcceptorWrite.MembershipsKnown(newMemberships));
+        if (newMemberships.logId().isKnown() && newMemberships.logId().equals(formation.logId())) {
+            if (stored == null || newMemberships.number() > stored.number()) {
+                stored = newMemberships;
+                // They go first: a store that had joined the log without them would take itself for one that formed it.
+                effects.writes().add(writes, new AcceptorWrite.MembershipsKnown(newMemberships));
+            }
             takeOver(newMemberships, effects);
         }
         accepted.beginAfter(firstInstance(newMemberships) - 1);
@@ -228,7 +222,8 @@ public class Acceptor implements Role {
     @Override
     public void onRound(long nowNanos, Effects effects) {
         accepted.onRound();
-        trimming.onRound(effects);
+        leader.onRound(nowNanos);
+        trimming.onRound(nowNanos, effects);
         noteTrimPoint();
         if (watermark > writtenWatermark && !effects.writes().isEmpty()) {
             // It rides along: no sync for its own sake.
@@ -241,7 +236,6 @@ public class Acceptor implements Role {
         nextBeaconNanos = nowNanos + settings.heartbeatIntervalNanos();
         registrations.expire(nowNanos);
         formation.ask(peers.acceptors(), effects);
-        rejoining.ask(peers.acceptors(), effects);
         sendBeacon(nowNanos, effects);
     }
 
@@ -276,7 +270,7 @@ public class Acceptor implements Role {
                 counters.promises++;
                 promise(ballot, effects);
                 // Once a ballot: a candidate that repeats its prepare and gets no answer must not hold the others off.
-                leader.heardFrom(ballot, nowNanos);
+                leader.promised(ballot, nowNanos);
             }
             pages.send(from.node(), promised, prepare.from(), watermark, effects);
         }
@@ -296,23 +290,17 @@ public class Acceptor implements Role {
 
     private void onAccept(Sender from, Accept accept, long nowNanos, Effects effects) {
         Ballot ballot = accept.ballot();
-        if (formation.status() != Status.VOTING && formation.status() != Status.REJOINING) {
+        if (formation.status() != Status.VOTING) {
             counters.notVoting++;
             refuse(from.node(), accept, AcceptRefused.Reason.NOT_VOTING, effects);
         } else if (!votesIn(accept.instance())) {
             counters.notVoting++;
-        } else if (mayFollow(ballot)) {
+        } else if (rules.mayAccept(ballot, promised)) {
             leader.heardFrom(ballot, nowNanos);
             acceptOrRefuse(from.node(), accept, effects);
-            voteIfRejoined(nowNanos, effects);
         } else {
             preempt(from, ballot, accept.instance(), effects);
         }
-    }
-
-    /** Whether a leader at a ballot has a say here. */
-    private boolean mayFollow(Ballot ballot) {
-        return rules.mayAccept(ballot, promised) && rejoining.allows(ballot);
     }
 
     private void acceptOrRefuse(NodeId proposer, Accept accept, Effects effects) {
@@ -409,11 +397,13 @@ public class Acceptor implements Role {
     @Override
     public void onCommitBegun() {
         highestInCommit = accepted.highest();
+        leader.onCommitBegun();
     }
 
     @Override
     public void onCommitted() {
         highestDurable = Math.max(highestDurable, highestInCommit);
+        leader.onCommitted();
     }
 
     private void onResendRequest(Sender from, ResendRequest request, Effects effects) {
@@ -485,44 +475,6 @@ public class Acceptor implements Role {
         }
     }
 
-    private void onRejoinReply(Sender from, RejoinReply reply, long nowNanos, Effects effects) {
-        rejoining.onReply(from.id(), reply, effects);
-        Ballot above = rejoining.admit(effects);
-        if (above != null) {
-            promised = above;
-            voteIfRejoined(nowNanos, effects);
-        }
-        announce(nowNanos, effects);
-    }
-
-    private void onRejoinRange(Sender from, RejoinRange range, long nowNanos, Effects effects) {
-        Ballot ballot = range.ballot();
-        if (formation.status() != Status.REJOINING) {
-            counters.notVoting++;
-        } else if (mayFollow(ballot)) {
-            leader.heardFrom(ballot, nowNanos);
-            if (!ballot.equals(promised)) {
-                promise(ballot, effects);
-            }
-            rejoining.onRange(range, effects);
-            noteTrimPoint();
-            voteIfRejoined(nowNanos, effects);
-            announce(nowNanos, effects);
-        } else {
-            preempt(from, ballot, 0, effects);
-        }
-    }
-
-    private void voteIfRejoined(long nowNanos, Effects effects) {
-        if (formation.status() == Status.REJOINING && rejoining.isComplete()) {
-            formation.completeRejoining(effects);
-            // Votes for it have left: those of the store that this one replaces.
-            highestDurable = accepted.highest();
-            confirmAll(effects);
-            announce(nowNanos, effects);
-        }
-    }
-
     /** Those that registered while it did not vote learn that it does now. */
     private void confirmAll(Effects effects) {
         registrations.keepOnly(formation.logId());
@@ -532,7 +484,7 @@ public class Acceptor implements Role {
     }
 
     private AcceptorStatusChanged status() {
-        return new AcceptorStatusChanged(formation.status(), formation.reason(), rejoining.remedy());
+        return new AcceptorStatusChanged(formation.status(), formation.reason(), formation.remedy());
     }
 
     private void announce(long nowNanos, Effects effects) {
@@ -554,11 +506,8 @@ public class Acceptor implements Role {
      * @return why it cannot; null if it does
      */
     public @Nullable String rejoin(long nowNanos, Effects effects) {
-        String obstacle = rejoining.obstacle();
-        if (obstacle == null) {
-            rejoining.begin(peers.acceptors(), effects);
-            announce(nowNanos, effects);
-        }
+        String obstacle = formation.rejoin(effects);
+        announce(nowNanos, effects);
         return obstacle;
     }
 
@@ -590,7 +539,18 @@ public class Acceptor implements Role {
                 formation.noted(), formation.logId(), promised, leader.ballot(), leader.silentMicros(nowNanos),
                 watermark, accepted.trimPoint(), trimming.asked(), trimming.excluded(),
                 trimming.leftOut(nowNanos), trimming.durable(), accepted.highest(), accepted.stored(), accepted.bytes(),
-                accepted.used(), accepted.isDiskNearlyFull(), rejoining.view(), registered,
+                accepted.used(), accepted.isDiskNearlyFull(), rejoinView(), formation.removed(), registered,
                 counters.snapshot());
+    }
+
+    private RejoinView rejoinView() {
+        Memberships known = memberships;
+        long before = known == null || known.number() <= 1 ? 0 : known.start() - 1;
+        boolean isNew = known != null && formation.status() == Status.VOTING && firstInstance(known) > before;
+        if (isNew && accepted.trimPoint() < before) {
+            return new RejoinView(RejoinView.Stage.ADMITTED, Remedy.NONE, accepted.trimPoint() + 1, before);
+        }
+        return new RejoinView(formation.status() == Status.REJOINING ? RejoinView.Stage.ASKING : RejoinView.Stage.NONE,
+                formation.remedy(), 0, 0);
     }
 }

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 public final class AcceptorProgress {
 
     private final List<StorageId> noted;
-    private StorageId storageId;
+    private final StorageId storageId;
     private LogId logId;
     private Ballot promised;
     private long trimPoint;
-    private RejoinState rejoin;
+    private boolean rejoins;
     private long watermark;
     private @Nullable Memberships memberships;
 
@@ -31,7 +31,7 @@ public final class AcceptorProgress {
         logId = from.logId();
         promised = from.promised();
         trimPoint = from.trimPoint();
-        rejoin = from.rejoin();
+        rejoins = from.rejoins();
         watermark = from.watermark();
         memberships = from.memberships();
     }
@@ -45,10 +45,6 @@ public final class AcceptorProgress {
                 promised = ballot;
             }
             case AcceptorWrite.BatchAccepted(long instance, Ballot ballot, var _) -> {
-                if (!rejoin.allows(ballot)) {
-                    Invariant.check(false, "S10", "a store that rejoins (%s) accepts instance %s at %s", rejoin,
-                            instance, ballot);
-                }
                 if (ballot.isBelow(promised) || instance <= trimPoint) {
                     Invariant.check(false, "S3",
                             "a store accepts instance %s at %s after promising %s and trimming to %s", instance, ballot,
@@ -61,6 +57,7 @@ public final class AcceptorProgress {
                 Invariant.check(!logId.isKnown() || logId.equals(formed), "S10", "a store of log %s forms log %s",
                         logId, formed);
                 logId = formed;
+                rejoins = false;
             }
             case AcceptorWrite.MembershipsKnown(Memberships known) -> {
                 Memberships before = memberships;
@@ -75,22 +72,10 @@ public final class AcceptorProgress {
                 watermark = known;
             }
             case AcceptorWrite.TrimAdvanced(long point) -> trim(point);
-            case AcceptorWrite.PeerRenewed(int acceptorId, StorageId id) -> {
-                Invariant.check(id.generation() > known(acceptorId).generation(), "S10",
-                        "a store notes %s as a later store of acceptor %s than %s", id, acceptorId, known(acceptorId));
-                put(acceptorId, id);
-            }
-            case AcceptorWrite.Renewed(StorageId id) -> renew(id);
-            case AcceptorWrite.Admitted(Ballot above, LogId log, List<StorageId> ids) -> admit(above, log, ids);
-            case AcceptorWrite.TrimAdopted(long point) -> {
-                Invariant.check(rejoin.stage() == RejoinState.Stage.ADMITTED && !logId.isKnown(), "S9",
-                        "a store that does not rejoin takes over the trim point %s", point);
-                trim(point);
-            }
-            case AcceptorWrite.Rejoined(LogId log) -> {
-                Invariant.check(!logId.isKnown() && log.isKnown() && log.equals(rejoin.logId()), "S10",
-                        "a store of log %s that rejoins (%s) comes into log %s", logId, rejoin, log);
-                logId = log;
+            case AcceptorWrite.ToldToRejoin(StorageId id) -> {
+                Invariant.check(id.equals(storageId) && !logId.isKnown() && promised.equals(Ballot.NONE), "S10",
+                        "store %s of log %s, which promised %s, rejoins as %s", storageId, logId, promised, id);
+                rejoins = true;
             }
         }
     }
@@ -98,24 +83,6 @@ public final class AcceptorProgress {
     private void trim(long point) {
         Invariant.check(point >= trimPoint, "S9", "a store trims to %s after %s", point, trimPoint);
         trimPoint = point;
-    }
-
-    private void renew(StorageId id) {
-        Invariant.check(id.generation() > storageId.generation(), "S10", "a store renews %s to %s", storageId, id);
-        if (!logId.isKnown() && rejoin.stage() == RejoinState.Stage.NONE) {
-            Invariant.check(promised.equals(Ballot.NONE), "S10", "a store that promised %s begins to rejoin", promised);
-            rejoin = RejoinState.ASKING;
-        }
-        storageId = id;
-    }
-
-    private void admit(Ballot above, LogId log, List<StorageId> ids) {
-        Invariant.check(rejoin.stage() == RejoinState.Stage.ASKING && log.isKnown(), "S10",
-                "a store that rejoins (%s) is admitted to log %s", rejoin, log);
-        rejoin = RejoinState.admitted(above, log);
-        promised = above;
-        noted.clear();
-        noted.addAll(ids);
     }
 
     private StorageId known(int acceptorId) {
@@ -141,9 +108,9 @@ public final class AcceptorProgress {
         return storageId;
     }
 
-    /** How far it has rejoined, if it was told to. */
-    public RejoinState rejoin() {
-        return rejoin;
+    /** Whether it was told to rejoin, and is no member yet. */
+    public boolean rejoins() {
+        return rejoins;
     }
 
     /** The storage ids noted, by acceptor id; those not noted are unknown, or missing at the end. */

@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an acceptor's store remembers at the start.
  *
- * @param storageId the id that the store was given when it was empty, or took when it rejoined
+ * @param storageId the id that the store was given when it was empty
  * @param noted the storage ids of all acceptors by id, {@link StorageId#UNKNOWN} where none was noted; may be shorter
  *     than there are acceptors
  * @param logId the log that was formed, or {@link LogId#UNKNOWN}
  * @param promised the highest ballot promised or accepted at
  * @param trimPoint the trim point, 0 for none
  * @param accepted what was accepted above the trim point and is in memory, by rising instance
- * @param rejoin how far it has rejoined, if it was told to
+ * @param rejoins whether it was told to rejoin, and is no member yet
  * @param watermark an instance up to which all is decided, 0 for none; there may be a higher one
  * @param memberships who belongs to the cluster; null before a log was formed, and in a store of format 1
  * @param stored what was accepted above the trim point and is read back from the store; null if all of it is in memory, and stays there
@@ -31,8 +31,7 @@ public record AcceptorRecovery(
         Ballot promised,
         long trimPoint,
         List<AcceptedEntry> accepted,
-        RejoinState rejoin,
-        long watermark,
+        boolean rejoins, long watermark,
         @Nullable Memberships memberships,
         @Nullable StoredBatches stored) {
 
@@ -42,15 +41,15 @@ public record AcceptorRecovery(
         Invariant.check(storageId.isKnown(), "S10", "a store has no storage id");
         long below = trimPoint;
         for (AcceptedEntry entry : accepted) {
-            check(entry.instance(), entry.ballot(), below, trimPoint, promised, rejoin);
+            check(entry.instance(), entry.ballot(), below, trimPoint, promised);
             below = entry.instance();
         }
     }
 
     /** Of an acceptor whose batches are all in memory. */
     public AcceptorRecovery(StorageId storageId, List<StorageId> noted, LogId logId, Ballot promised, long trimPoint,
-            List<AcceptedEntry> accepted, RejoinState rejoin, long watermark, @Nullable Memberships memberships) {
-        this(storageId, noted, logId, promised, trimPoint, accepted, rejoin, watermark, memberships, null);
+            List<AcceptedEntry> accepted, boolean rejoins, long watermark, @Nullable Memberships memberships) {
+        this(storageId, noted, logId, promised, trimPoint, accepted, rejoins, watermark, memberships, null);
     }
 
     /**
@@ -59,11 +58,10 @@ public record AcceptorRecovery(
      * @param below the instance before it, or the trim point
      */
     public void requireAcceptable(long instance, Ballot ballot, long below) {
-        check(instance, ballot, below, trimPoint, promised, rejoin);
+        check(instance, ballot, below, trimPoint, promised);
     }
 
-    private static void check(long instance, Ballot ballot, long below, long trimPoint, Ballot promised,
-            RejoinState rejoin) {
+    private static void check(long instance, Ballot ballot, long below, long trimPoint, Ballot promised) {
         if (instance <= below) {
             Invariant.check(false, "S9", "a store has instance %s after %s (trim point %s)", instance, below,
                     trimPoint);
@@ -72,22 +70,18 @@ public record AcceptorRecovery(
             Invariant.check(false, "S3", "a store has instance %s at ballot %s above the promised ballot %s", instance,
                     ballot, promised);
         }
-        if (!rejoin.allows(ballot)) {
-            Invariant.check(false, "S10", "a store that rejoins (%s) has instance %s at ballot %s", rejoin, instance,
-                    ballot);
-        }
     }
 
     /** Returns the same for a role that reads batches back. */
     public AcceptorRecovery withStored(StoredBatches batches) {
-        return new AcceptorRecovery(storageId, noted, logId, promised, trimPoint, List.of(), rejoin, watermark,
+        return new AcceptorRecovery(storageId, noted, logId, promised, trimPoint, List.of(), rejoins, watermark,
                 memberships, batches);
     }
 
     /** Returns the same with all batches read into memory, where they can be compared. */
     public AcceptorRecovery inMemory() {
         return new AcceptorRecovery(storageId, noted, logId, promised, trimPoint,
-                stored == null ? accepted : stored.read(trimPoint + 1, Integer.MAX_VALUE), rejoin, watermark,
+                stored == null ? accepted : stored.read(trimPoint + 1, Integer.MAX_VALUE), rejoins, watermark,
                 memberships);
     }
 
@@ -100,6 +94,6 @@ public record AcceptorRecovery(
     /** Returns what a store that was formed just now remembers: nothing but its id. */
     public static AcceptorRecovery empty(StorageId storageId) {
         return new AcceptorRecovery(storageId, List.of(), LogId.UNKNOWN, Ballot.NONE, 0, List.of(),
-                RejoinState.NONE, 0, null);
+                false, 0, null);
     }
 }

@@ -31,17 +31,16 @@ public final class AcceptorReplay {
                 batches++;
             }
             case AcceptorWrite.TrimAdvanced(long point) -> accepted.headMap(point, true).clear();
-            case AcceptorWrite.TrimAdopted(long point) -> accepted.headMap(point, true).clear();
+
             case AcceptorWrite.Promised _, AcceptorWrite.StorageNoted _, AcceptorWrite.LogFormed _ -> {}
-            case AcceptorWrite.PeerRenewed _, AcceptorWrite.Renewed _, AcceptorWrite.Admitted _ -> {}
-            case AcceptorWrite.Rejoined _, AcceptorWrite.MembershipsKnown _, AcceptorWrite.WatermarkKnown _ -> {}
+            case AcceptorWrite.ToldToRejoin _, AcceptorWrite.MembershipsKnown _, AcceptorWrite.WatermarkKnown _ -> {}
         }
     }
 
     /** Returns what the writes so far amount to. */
     public AcceptorRecovery recovery() {
         return new AcceptorRecovery(progress.storageId(), progress.noted(), progress.logId(), progress.promised(),
-                progress.trimPoint(), List.copyOf(accepted.values()), progress.rejoin(), progress.watermark(),
+                progress.trimPoint(), List.copyOf(accepted.values()), progress.rejoins(), progress.watermark(),
                 progress.memberships());
     }
 

@@ -1,7 +1,6 @@
 package io.synod.acceptor;
 
 import io.synod.protocol.Ballot;
-import io.synod.protocol.Quorums;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Member;
 import io.synod.protocol.membership.Membership;
@@ -67,6 +66,16 @@ class AcceptorRules {
         return nearlyFull;
     }
 
+    /**
+     * Returns how many learners must hold what former members decided before it is trimmed. Those that are silent are not
+     * waited for, so that members can change again, but never fewer count than the smaller quorum (rules S9, M22).
+     *
+     * @param heard how many learners were heard within a lease
+     */
+    int trimQuorumAfterChange(int quorum, int min, int heard) {
+        return Math.max(min, Math.min(quorum, heard));
+    }
+
     /** Returns whether a learner is left out of the trim quorum: only if it has been silent for so long (rule S9). */
     boolean mayExclude(long silentNanos, long goneNanos) {
         return silentNanos >= goneNanos;
@@ -85,33 +94,5 @@ class AcceptorRules {
     /** Returns whether a log is formed: by all acceptors, since fewer could forget it together (rule S10). */
     boolean completesForming(int othersAgreed, int others) {
         return othersAgreed == others;
-    }
-
-    /**
-     * Returns how many others must answer an acceptor that lost its store: any quorum that counts a promise of the lost store has
-     * another member among so many (rule S10).
-     */
-    int rejoinAnswersNeeded(Quorums quorums) {
-        int others = quorums.acceptors() - 1;
-        return Math.max(quorums.acceptors() - quorums.phase1() + 1, others / 2 + 1);
-    }
-
-    /**
-     * Returns the ballot above which an acceptor that rejoins may accept: at or below what the others had promised, a promise of the
-     * lost store may still count (rule S10).
-     */
-    Ballot rejoinFloor(Ballot highestPromised) {
-        return highestPromised;
-    }
-
-    /**
-     * Returns whether an acceptor that rejoins may vote: only when it has accepted all that can have been decided with a vote of the
-     * lost store (rule S10).
-     *
-     * @param missing the first instance that it lacks
-     * @param last the last instance that it must have; {@link Rejoining#UNKNOWN} while no leader has told it
-     */
-    boolean completesRejoining(long missing, long last) {
-        return last != Rejoining.UNKNOWN && missing > last;
     }
 }

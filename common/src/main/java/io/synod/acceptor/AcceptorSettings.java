@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param quorums the sizes of the quorums, of as many acceptors as the layout has
  * @param trimQuorum how many configured learners must have an instance durably before it may be trimmed; 0 only where there are
  *     no learners, and then nothing is ever trimmed
- * @param trimMin how many must have it where the acceptor is nearly full
+ * @param trimMin how many must have it where the acceptor is nearly full, or members have changed
  * @param heartbeatIntervalNanos how often it sends beacons, and repeats what the formation of the log still lacks
  * @param leaseNanos how long a learner stays registered unless it renews that
  * @param clientsMax how many clients may be registered at a time; configured learners are not counted

@@ -5,6 +5,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.message.AcceptorBeacon;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An acceptor's state at one moment. Immutable.
@@ -29,7 +30,8 @@ import java.util.List;
  * @param storedBytes how many bytes they take
  * @param used how much of what it may store is in use, from 0 to 1, where it refuses new instances
  * @param diskNearlyFull whether it refuses new instances since its disk is nearly full
- * @param rejoin how far it has rejoined, if it lost its store
+ * @param rejoin how far it has come into the members
+ * @param removed in words, that its store is a member no more; null while it is one, or never was
  * @param registered who is registered, and whether for batches or votes
  * @param counters what it has counted
  */
@@ -55,6 +57,7 @@ public record AcceptorView(
         double used,
         boolean diskNearlyFull,
         RejoinView rejoin,
+        @Nullable String removed,
         List<Registered> registered,
         AcceptorStats counters) {
 

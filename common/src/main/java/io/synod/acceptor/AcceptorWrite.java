@@ -6,7 +6,6 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Memberships;
 import io.synod.role.Write;
-import java.util.List;
 
 /**
  * What an acceptor must remember, in the order in which it is to become durable. {@link AcceptorReplay} says what a run
@@ -31,7 +30,7 @@ public sealed interface AcceptorWrite extends Write {
     record BatchAccepted(long instance, Ballot ballot, Bytes batch) implements AcceptorWrite {}
 
     /**
-     * The storage id that another acceptor named first. Only a {@link PeerRenewed} replaces it.
+     * The storage id that another acceptor named first. It is never replaced.
      *
      * @param acceptorId the other acceptor
      * @param storageId its storage id
@@ -67,45 +66,9 @@ public sealed interface AcceptorWrite extends Write {
     record TrimAdvanced(long trimPoint) implements AcceptorWrite {}
 
     /**
-     * Another acceptor has a store of a later generation: what it promised with the former ones counts no more.
+     * The acceptor was told to rejoin, and asks for that after a restart too.
      *
-     * @param acceptorId the other acceptor
-     * @param storageId its storage id, of a higher generation than the one known before
+     * @param storageId the id of its store, which has formed no log
      */
-    record PeerRenewed(int acceptorId, StorageId storageId) implements AcceptorWrite {}
-
-    /**
-     * The store takes a storage id of a later generation. One that has formed no log begins to rejoin by it.
-     *
-     * @param storageId the id, of a higher generation than the one before
-     */
-    record Renewed(StorageId storageId) implements AcceptorWrite {}
-
-    /**
-     * So many others have answered that the acceptor may accept above a ballot. It also promises that ballot.
-     *
-     * @param above the highest ballot that they have promised
-     * @param logId their log
-     * @param noted the storage ids that they know, by acceptor id, the own one among them; they replace those known before
-     */
-    record Admitted(Ballot above, LogId logId, List<StorageId> noted) implements AcceptorWrite {
-
-        public Admitted {
-            noted = List.copyOf(noted);
-        }
-    }
-
-    /**
-     * While it rejoins, the acceptor is told that everything at or below an instance is trimmed.
-     *
-     * @param trimPoint the instance, above the trim point before
-     */
-    record TrimAdopted(long trimPoint) implements AcceptorWrite {}
-
-    /**
-     * The acceptor has accepted all that it must: from now on it votes.
-     *
-     * @param logId the log, that of {@link Admitted}
-     */
-    record Rejoined(LogId logId) implements AcceptorWrite {}
+    record ToldToRejoin(StorageId storageId) implements AcceptorWrite {}
 }

@@ -5,13 +5,43 @@ import io.synod.protocol.Ballot;
 /** Which leader an acceptor heard from last, and when: a hint for proposers, on which no safety rests. */
 final class LeaderContact {
 
+    /** Where the newest promise is on its way to the disk. */
+    private enum Promise {
+        NONE, WRITTEN, IN_COMMIT, DURABLE
+    }
+
+    private Promise promise = Promise.NONE;
     private Ballot ballot = Ballot.NONE;
     private long heardNanos;
 
-    /** A leader, or a candidate that was promised its ballot, has spoken. */
+    /** A leader has spoken. */
     void heardFrom(Ballot leader, long nowNanos) {
         ballot = leader.equals(ballot) ? ballot : leader;
         heardNanos = nowNanos;
+    }
+
+    /**
+     * A candidate was promised its ballot. It cannot lead before the promise is durable, so its silence counts only from
+     * then on. Otherwise rivals would preempt every candidate where a sync takes longer than the leader timeout.
+     */
+    void promised(Ballot candidate, long nowNanos) {
+        heardFrom(candidate, nowNanos);
+        promise = Promise.WRITTEN;
+    }
+
+    void onCommitBegun() {
+        promise = promise == Promise.WRITTEN ? Promise.IN_COMMIT : promise;
+    }
+
+    void onCommitted() {
+        promise = promise == Promise.IN_COMMIT ? Promise.DURABLE : promise;
+    }
+
+    void onRound(long nowNanos) {
+        if (promise == Promise.DURABLE) {
+            promise = Promise.NONE;
+            heardNanos = nowNanos;
+        }
     }
 
     /** The leader's ballot, or {@link Ballot#NONE}. */
@@ -21,6 +51,9 @@ final class LeaderContact {
 
     /** For how long the leader was silent, in microseconds; {@link Long#MAX_VALUE} if there never was one. */
     long silentMicros(long nowNanos) {
+        if (promise != Promise.NONE) {
+            return 0;
+        }
         return ballot.equals(Ballot.NONE) ? Long.MAX_VALUE : (nowNanos - heardNanos) / 1_000;
     }
 }

@@ -86,6 +86,15 @@ final class LearnerReports {
         return nowNanos - heardNanos[learner];
     }
 
+    /** Returns how many learners have spoken within a time. */
+    int heardWithin(long nanos, long nowNanos) {
+        int heard = 0;
+        for (int learner = 0; learner < learners.end(); learner++) {
+            heard += learners.contains(learner) && silentNanos(learner, nowNanos) < nanos ? 1 : 0;
+        }
+        return heard;
+    }
+
     /** Does not wait for a learner any more, until it speaks again. */
     void exclude(int learner) {
         excluded[learner] = true;

@@ -15,7 +15,6 @@ import io.synod.role.Invariant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,12 +31,11 @@ import org.jspecify.annotations.Nullable;
  * one's storage id and would form the same log</td></tr>
  * <tr><td>FORMING</td><td>OUT</td><td>another acceptor knew this one by another storage id, or would form, has formed or
  * was told of another log</td></tr>
- * <tr><td>VOTING, REJOINING</td><td>OUT</td><td>most learners have delivered in another log, and none is known to have in this
- * one</td></tr>
+ * <tr><td>VOTING</td><td>OUT</td><td>most learners have delivered in another log, and none is known to have in this
+ * one; or neither the newest members nor those before them include its store</td></tr>
  * <tr><td>FORMING, VOTING, REJOINING</td><td>OUT</td><td>the store failed</td></tr>
- * <tr><td>(start), OUT</td><td>REJOINING</td><td>it was told to rejoin, and enough others have answered ({@link
- * Rejoining})</td></tr>
- * <tr><td>REJOINING</td><td>VOTING</td><td>it has accepted what the leader proposed again</td></tr>
+ * <tr><td>(start), OUT</td><td>REJOINING</td><td>it has lost what it knew, and was told to rejoin</td></tr>
+ * <tr><td>FORMING, OUT, REJOINING</td><td>VOTING</td><td>it has voted in no log, and members include its store</td></tr>
  * </table>
  *
  * Nothing else leads out of OUT but a restart, and nothing back to FORMING. A noted id is written once and does not change before
@@ -64,9 +62,7 @@ final class LogFormation {
     /** What a log is formed with, once the storage ids are known. */
     private Membership configured;
     private final @Nullable Continuation continuation;
-    private StorageId own;
-    /** The highest generation under which another acceptor is known to have noted this one. */
-    private long knownGeneration;
+    private final StorageId own;
     /** Whether nobody may build on its store: it has failed, or is of a log that ended. */
     private boolean storageFailed;
     /** Learners that have delivered in another log than the one voted in. */
@@ -81,6 +77,7 @@ final class LogFormation {
     private LogId deliveredLog = LogId.UNKNOWN;
     private String deliveredBy = "";
     private String reason = "";
+    private @Nullable String removed;
     /** The members that another node told of while this acceptor had no log. */
     private @Nullable Memberships told;
 
@@ -109,7 +106,7 @@ final class LogFormation {
         Invariant.check(!self.isKnown() || self.equals(own) || self.generation() < own.generation(), "S10",
                 "the store of acceptor %s is %s but notes %s", id, own, self);
         peers[id].noted = own;
-        LogId remembered = recovered.logId().isKnown() ? recovered.logId() : recovered.rejoin().logId();
+        LogId remembered = recovered.logId();
         if (continuation != null && continuation.ends(remembered)) {
             // As when a destroyed acceptor comes back from a copy. It names no log: learners would take it for that of the others.
             storageFailed = true;
@@ -120,12 +117,8 @@ final class LogFormation {
         if (recovered.logId().isKnown()) {
             logId = recovered.logId();
             become(Status.VOTING);
-            return;
-        }
-        switch (recovered.rejoin().stage()) {
-            case NONE -> {}
-            case ASKING -> stayOut("it continues to rejoin");
-            case ADMITTED -> admit(recovered.rejoin().logId(), noted());
+        } else if (recovered.rejoins()) {
+            become(Status.REJOINING);
         }
     }
 
@@ -137,7 +130,7 @@ final class LogFormation {
         return own;
     }
 
-    /** The log that this acceptor votes, or voted, in, or that it rejoins. */
+    /** The log that this acceptor votes, or voted, in. */
     LogId logId() {
         return logId;
     }
@@ -180,7 +173,7 @@ final class LogFormation {
         }
         note(acceptorId, reply.own(), effects);
         Peer peer = peers[acceptorId];
-        knownGeneration = Math.max(knownGeneration, reply.noted().generation());
+
         if (!reply.noted().equals(own)) {
             stayOut("acceptor " + acceptorId + " knew this acceptor by storage id " + reply.noted() + ", now it is "
                     + own + ": it has lost what it knew");
@@ -201,8 +194,8 @@ final class LogFormation {
         }
         String by = "learner " + learnerId;
         switch (status) {
-            case OUT -> {}
-            case VOTING, REJOINING -> {
+            case OUT, REJOINING -> {}
+            case VOTING -> {
                 learnersElsewhere.set(learnerId, !log.equals(logId));
                 deliveredHere |= log.equals(logId);
                 if (!deliveredHere && learnersElsewhere.cardinality() > configured.learners().size() / 2) {
@@ -245,11 +238,6 @@ final class LogFormation {
         return configured.acceptors().size() - 1;
     }
 
-    /** Whether it has lost what it knew, and votes again when it is added to the members once more: they have changed meanwhile. */
-    boolean mustBeAdded() {
-        return status == Status.OUT && isReplaceable() && told != null && told.number() > 1;
-    }
-
     /** How many other acceptors have noted this one's id and name the same log. */
     int agreed() {
         int count = 0;
@@ -277,8 +265,11 @@ final class LogFormation {
         effects.adopt(memberships);
     }
 
-    /** Returns what an acceptor goes by that formed its log before stores remembered memberships. */
+    /** Returns what an acceptor goes by whose store has the log that it formed and no memberships, as in format 1. */
     Memberships remembered() {
+        if (candidate().equals(logId)) {
+            return formed();
+        }
         return new Memberships(logId, LogId.UNKNOWN, configured.formed(noted()), 1, null, 1);
     }
 
@@ -294,6 +285,8 @@ final class LogFormation {
             if (status == Status.FORMING || memberships.number() > 1) {
                 joinIfNamed(memberships, effects);
             }
+        } else if (memberships.number() > 1 && memberships.logId().equals(logId)) {
+            leaveUnlessNamed(memberships);
         }
         // Where members have changed, learners have delivered.
         deliveredHere |= memberships.number() > 1 && memberships.logId().equals(logId);
@@ -304,16 +297,34 @@ final class LogFormation {
         if (rules.isMember(memberships, id, own)) {
             noteMembers(memberships, effects);
             join(memberships, effects);
-        } else if (named.isKnown()) {
-            knownGeneration = Math.max(knownGeneration, named.generation());
+        } else if (named.isKnown() && status != Status.REJOINING) {
             stayOut("the others have formed log " + memberships.logId() + " with storage id " + named
                     + " of this acceptor, now it is " + own + ": it has lost what it knew");
         }
     }
 
+    /** A store that was removed serves what its members decided until the next change, and is never named again (rule M10). */
+    private void leaveUnlessNamed(Memberships memberships) {
+        if (memberships.newest().names(id, own)) {
+            return;
+        }
+        removed = "it was removed: membership " + memberships.number() + " of log " + logId
+                + " does not include its store " + own;
+        if (status == Status.VOTING && !rules.isMember(memberships, id, own)) {
+            stayOut(removed);
+        }
+    }
+
+    /** In words, that its store is a member no more; null while it is one, or never was. */
+    @Nullable
+    String removed() {
+        return removed;
+    }
+
     /** Whether other members may include its store though it stays out: it has lost what it knew, and nothing else is wrong. */
     private boolean isReplaceable() {
-        return status == Status.OUT && !storageFailed && !outForLearners && !logId.isKnown();
+        return (status == Status.OUT || status == Status.REJOINING) && !storageFailed && !outForLearners
+                && !logId.isKnown();
     }
 
     private void noteMembers(Memberships memberships, Effects effects) {
@@ -331,58 +342,70 @@ final class LogFormation {
 
     // Rejoining
 
-    /** Whether it stays out because of what learners have, and not for a fault of its own store. */
-    boolean isOutForLearners() {
-        return outForLearners;
-    }
-
-    boolean hasStorageFailed() {
-        return storageFailed;
-    }
-
-    /** Draws a storage id of a higher generation than any that is known of this acceptor, and than {@code above}. */
-    StorageId renewOwn(long above, RandomGenerator random, Effects effects) {
-        long generation = Math.max(Math.max(own.generation(), knownGeneration), above) + 1;
-        own = new StorageId(generation, random.nextLong());
-        peers[id].noted = own;
-        effects.write(new AcceptorWrite.Renewed(own));
-        return own;
-    }
-
-    /** Another acceptor has a store of a later generation. */
-    void renewPeer(int acceptorId, StorageId storageId, Effects effects) {
-        Peer peer = peers[acceptorId];
-        if (storageId.generation() > peer.noted.generation()) {
-            peer.noted = storageId;
-            effects.write(new AcceptorWrite.PeerRenewed(acceptorId, storageId));
+    /** What an operator can do for the acceptor. */
+    Remedy remedy() {
+        if (status == Status.FORMING || status == Status.VOTING || outForLearners || removed != null) {
+            return Remedy.NONE;
         }
-    }
-
-    /** Takes over what others know: from now on the acceptor belongs to their log, and does not vote yet. */
-    void admit(LogId log, List<StorageId> ids) {
-        become(Status.REJOINING);
-        logId = log;
-        for (int i = 0; i < peers.length; i++) {
-            peers[i].noted = ids.get(i);
+        Membership members = told == null ? configured : told.newest();
+        if (!members.layout().acceptorIds().contains(id) && isReplaceable()) {
+            return Remedy.ADD;
         }
+        if (members.quorums().phase2() == members.quorums().acceptors()) {
+            return Remedy.NEW_CLUSTER;
+        }
+        if (!isReplaceable()) {
+            return Remedy.EMPTY_AND_REJOIN;
+        }
+        return status == Status.OUT ? Remedy.REJOIN : Remedy.NONE;
     }
 
-    /** The acceptor has accepted all that it must: it votes. */
-    void completeRejoining(Effects effects) {
-        become(Status.VOTING);
-        effects.write(new AcceptorWrite.Rejoined(logId));
+    /**
+     * Asks the leader, by the status in each beacon, for a change of members that puts this store in the place of the lost
+     * one. A second time changes nothing.
+     *
+     * @return why it cannot; null if it does
+     */
+    @Nullable
+    String rejoin(Effects effects) {
+        String obstacle = obstacle();
+        if (obstacle == null && status == Status.OUT) {
+            become(Status.REJOINING);
+            effects.write(new AcceptorWrite.ToldToRejoin(own));
+        }
+        return obstacle;
     }
 
-    /** Says in words how rejoining stands. */
-    void explain(String how) {
-        reason = how;
+    private @Nullable String obstacle() {
+        if (removed != null) {
+            return removed + "; stop it, empty its directory, start it again, and add it to the members";
+        }
+        if (outForLearners) {
+            return "it has lost nothing, and would give that up (" + reason + "); then start it again";
+        }
+        return switch (remedy()) {
+            case NEW_CLUSTER ->
+                    "with a phase-2 quorum of all acceptors nothing is decided without the lost store, so no"
+                            + " other can take its place";
+            case EMPTY_AND_REJOIN -> "its store cannot be used (" + reason
+                    + "): stop it, empty its directory, start it again, and then tell it to rejoin";
+            case ADD -> "it is not among the members any more: add it to them again";
+            case NONE, REJOIN -> switch (status) {
+                case VOTING -> "it votes: there is nothing to rejoin";
+                case FORMING -> "its log is being formed (" + waitingFor()
+                        + "): whether it has lost anything is known when those have answered";
+                case OUT, REJOINING -> null;
+            };
+        };
     }
 
     /** Says in words whom forming waits for, which log the acceptor votes in, or why it stays out. */
     String reason() {
         return switch (status) {
-            case VOTING -> "votes in log " + logId;
-            case OUT, REJOINING -> reason;
+            case VOTING -> removed == null ? "votes in log " + logId
+                    : removed + "; it only serves what was decided before";
+            case REJOINING -> "rejoins with store " + own + ", which a leader must make a member";
+            case OUT -> reason;
             case FORMING -> waitingFor();
         };
     }

@@ -1,22 +1,22 @@
 package io.synod.acceptor;
 
-import io.synod.protocol.Ballot;
-import java.util.List;
-
 /**
- * How far an acceptor has rejoined at one moment. Immutable.
+ * How far an acceptor has come into the members, at one moment. Immutable.
  *
  * @param stage how far it has come
  * @param remedy what an operator can do for it
- * @param waitsFor while it asks: the acceptors that have not answered, or do not vote themselves
- * @param above the ballot above which it accepts, or {@link Ballot#NONE}
- * @param missing while it accepts what the leader proposes again: the first instance that it lacks; otherwise 0
- * @param last the last instance that it must accept; 0 while no leader has told it
+ * @param missing while it is admitted: the first instance that it has not trimmed; otherwise 0
+ * @param last while it is admitted: the last instance that the members before it decided; otherwise 0
  */
-public record RejoinView(
-        RejoinState.Stage stage, Remedy remedy, List<Integer> waitsFor, Ballot above, long missing, long last) {
+public record RejoinView(Stage stage, Remedy remedy, long missing, long last) {
 
-    public RejoinView {
-        waitsFor = List.copyOf(waitsFor);
+    /** The steps by which a new store comes into the members. */
+    public enum Stage {
+        /** It has come in, or was not told to. */
+        NONE,
+        /** It was told to rejoin, and waits for the leader to make it a member. */
+        ASKING,
+        /** It votes, but what was decided before has one copy less until learners hold it (rule M10). */
+        ADMITTED
     }
 }

@@ -6,10 +6,10 @@ public enum Remedy {
     NONE,
     /** Tell it to rejoin. */
     REJOIN,
-    /** Add it to the members again, which have changed since it lost what it knew. */
+    /** Add it to the members, among which its id is not. */
     ADD,
     /** Stop it, empty its directory, start it again, and then tell it to rejoin. */
     EMPTY_AND_REJOIN,
-    /** Start a new cluster: with these quorums nobody can rejoin. */
+    /** Recover the cluster: nothing is decided without every acceptor, so no other store can take this one's place. */
     NEW_CLUSTER
 }

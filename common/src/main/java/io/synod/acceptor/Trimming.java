@@ -14,7 +14,7 @@ import io.synod.role.Sender;
 import java.util.List;
 
 /**
- * Drops what learners ask to trim, as far as the trim quorum of them has it durably; where the acceptor is nearly full, as far as a
+ * Drops what learners ask to trim, as far as the trim quorum of them has it durably; where the acceptor is nearly full, or members have changed, as far as a
  * smaller one has, so that learners that are down or slow cannot stop the cluster (rule S9).
  */
 final class Trimming {
@@ -27,6 +27,9 @@ final class Trimming {
     private final LearnerReports reports;
     private Ids learners;
     private int quorum;
+
+    /** The last instance that former members decided; 0 until members change. */
+    private long lastOfFormer;
 
     Trimming(AcceptorSettings settings, AcceptorRules rules, LogFormation formation, AcceptedBatches accepted,
             AcceptorCounters counters) {
@@ -48,7 +51,8 @@ final class Trimming {
             List<Integer> stay = newest.learners().stream()
                     .filter(learner -> rules.isSameLearner(learner, before)).map(Member::id).toList();
             learners = newest.layout().learnerIds();
-            quorum = newest.trimQuorum();
+            quorum = Math.max(newest.trimQuorum(), settings.trimMin());
+            lastOfFormer = memberships.start() - 1;
             reports.use(learners, Ids.of(stay), nowNanos);
         }
     }
@@ -65,7 +69,7 @@ final class Trimming {
             counters.foreign++;
         } else {
             reports.report(from.id(), from.incarnation(), report.storageId(), report.held());
-            trimAsFarAsAllowed(effects);
+            trimAsFarAsAllowed(nowNanos, effects);
         }
     }
 
@@ -77,7 +81,7 @@ final class Trimming {
         }
         reports.ask(request.instance());
         exclude(request, nowNanos);
-        trimAsFarAsAllowed(effects);
+        trimAsFarAsAllowed(nowNanos, effects);
         effects.send(from.node(),
                 new TrimState(reports.asked(), accepted.trimPoint(), reports.excluded(), reports.durable()));
     }
@@ -93,16 +97,21 @@ final class Trimming {
     }
 
     /** Makes room in time: reports come too seldom to wait for the next. */
-    void onRound(Effects effects) {
+    void onRound(long nowNanos, Effects effects) {
         if (accepted.isNearlyFull() && formation.status() == Status.VOTING) {
-            trimAsFarAsAllowed(effects);
+            trimAsFarAsAllowed(nowNanos, effects);
         }
     }
 
-    private void trimAsFarAsAllowed(Effects effects) {
+    private void trimAsFarAsAllowed(long nowNanos, Effects effects) {
         long to = rules.trimBound(reports.asked(), reports.durableAt(quorum));
+        if (to < lastOfFormer) {
+            int needed = rules.trimQuorumAfterChange(quorum, settings.trimMin(),
+                    reports.heardWithin(settings.leaseNanos(), nowNanos));
+            to = Math.max(to, Math.min(lastOfFormer, rules.trimBound(reports.asked(), reports.durableAt(needed))));
+        }
         if (rules.mayTrimByMin(accepted.isNearlyFull())) {
-            long most = rules.trimBound(reports.asked(), reports.durableAt(Math.min(quorum, settings.trimMin())));
+            long most = rules.trimBound(reports.asked(), reports.durableAt(settings.trimMin()));
             // The learners that are left out may still find the rest here.
             to = most <= accepted.trimPoint() ? to : Math.max(to, Math.min(most, accepted.halfFullPoint()));
         }

@@ -7,7 +7,6 @@ import io.synod.protocol.Bytes;
  * order. {@link LogState} makes of it what is delivered.
  *
  * @param instance the instance
- * @param level the protocol level by which the batch is read
  * @param batch what was decided
  */
-public record Decided(long instance, int level, Bytes batch) implements LearnerOutput {}
+public record Decided(long instance, Bytes batch) implements LearnerOutput {}

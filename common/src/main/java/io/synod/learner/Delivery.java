@@ -2,7 +2,6 @@ package io.synod.learner;
 
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Digest;
-import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.Locate;
@@ -31,7 +30,6 @@ final class Delivery {
 
     private long instances;
     private long values;
-    private int level = Levels.CURRENT;
     private boolean showsDecided;
 
     /**
@@ -61,11 +59,6 @@ final class Delivery {
 
     DurableProgress durable() {
         return durable;
-    }
-
-    /** Says which protocol level governs the instances from now on. */
-    void useLevel(int newLevel) {
-        level = newLevel;
     }
 
     /** Says whether every instance is shown as {@link Decided} too. */
@@ -100,9 +93,8 @@ final class Delivery {
     /** Delivers the next instance; to be called only while {@link #hasRoom}. */
     void deliver(LogId logId, long instance, long checksum, Bytes batch, long nowNanos, Effects effects) {
         if (showsDecided) {
-            effects.output(new Decided(instance, level, batch));
+            effects.output(new Decided(instance, batch));
         }
-        state.useLevel(level);
         List<Run> runs = state.apply(instance, checksum, batch);
         instances++;
         if (!settings.ownSessions() || !runs.isEmpty()) {

@@ -9,6 +9,7 @@ import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptorBeacon;
+import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.LearnerMessage;
 import io.synod.protocol.message.LearnerRegistered;
@@ -23,6 +24,7 @@ import io.synod.role.Effects;
 import io.synod.role.Role;
 import io.synod.role.Sender;
 import java.util.List;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +68,9 @@ public final class Learner implements Role {
     private boolean started;
     /** Why it stopped, once it has: for good, and for the first reason. */
     private @Nullable LearnerStopped stopped;
+    /** In words, that it is no member; null while it is one. */
+    private @Nullable String noMember;
+
     private long droppedVotes;
 
     /**
@@ -119,6 +124,21 @@ public final class Learner implements Role {
         useMemberships(newMemberships);
         adoptDeliveredMembers(effects);
         followMembers(nowNanos, effects);
+        if (!settings.ownSessions()) {
+            noteWhetherMember(newMemberships, effects);
+        }
+    }
+
+    /** One that is no member goes on as far as acceptors let it, and serves peers, but nobody may take its log for the whole (rule M24). */
+    private void noteWhetherMember(Memberships known, Effects effects) {
+        String why = known.leaveOut(settings.layout().learner(settings.id()))
+                ? "learner " + settings.id() + " is not in membership " + known.number() + " of log " + known.logId()
+                        + ": it was removed, or is not added yet"
+                : null;
+        if (!Objects.equals(why, noMember)) {
+            noMember = why;
+            effects.output(new LearnerNotice.MembershipChanged(why));
+        }
     }
 
     private void useMemberships(Memberships newMemberships) {
@@ -153,7 +173,9 @@ public final class Learner implements Role {
         if (due == null) {
             due = all.previous() == null ? all.newest() : all.previous();
         }
-        delivery.useLevel(due.level());
+        if (settings.ownSessions()) {
+            delivery.state().useLevel(due.level());
+        }
         if (due.equals(members)) {
             window.endAfter(due.equals(all.newest()) ? Long.MAX_VALUE : all.start() - 1);
             return;
@@ -398,6 +420,11 @@ public final class Learner implements Role {
                 }
             }
             case Report report -> onReport(from, report);
+            case Challenge _ -> {
+                if (!settings.ownSessions() && !isStopped()) {
+                    reports.answerProbe(from.node(), logId(), tellable(delivery.durable().through()), effects);
+                }
+            }
             case ReadAnswer answer -> {
                 if (from.node().type().hosts(RoleType.ACCEPTOR)) {
                     readQuestions.onAnswer(from.id(), answer, nowNanos);
@@ -601,6 +628,9 @@ public final class Learner implements Role {
         if (stopped != null) {
             return LearnerView.State.of(stopped.reason());
         }
+        if (noMember != null) {
+            return LearnerView.State.NO_MEMBER;
+        }
         if (!started) {
             return LearnerView.State.STARTING;
         }
@@ -614,6 +644,9 @@ public final class Learner implements Role {
     private @Nullable String detail() {
         if (stopped != null) {
             return stopped.detail();
+        }
+        if (noMember != null) {
+            return noMember;
         }
         if (delivery.durable().isPaused()) {
             return DISK_NEARLY_FULL;

@@ -1,6 +1,7 @@
 package io.synod.learner;
 
 import io.synod.protocol.LogId;
+import org.jspecify.annotations.Nullable;
 
 /** A change of a learner's state that is worth a line in the log of the service. */
 public sealed interface LearnerNotice extends LearnerOutput {
@@ -62,4 +63,11 @@ public sealed interface LearnerNotice extends LearnerOutput {
      * @param next the instance that it needs next
      */
     record PeerNeededNoMore(long next) implements LearnerNotice {}
+
+    /**
+     * The learner has found that it is no member of the cluster, or that it is one again.
+     *
+     * @param whyNoMember in words, that it is none; null if it is one
+     */
+    record MembershipChanged(@Nullable String whyNoMember) implements LearnerNotice {}
 }

@@ -53,6 +53,8 @@ public record LearnerView(
         BEHIND,
         /** It takes the log from another learner, or waits for one that has it: acceptors have trimmed what it needs. */
         CATCHING_UP,
+        /** It was removed, or is not added yet: its log is not the whole. It serves other learners still. */
+        NO_MEMBER,
         /** It stopped: the next instance is trimmed. */
         BELOW_TRIM,
         /** It stopped: its log differs from other learners'. */

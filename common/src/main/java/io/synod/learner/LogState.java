@@ -7,7 +7,7 @@ import io.synod.protocol.message.PrefixHash;
 import java.util.List;
 
 /**
- * The state that the decided log leads to up to a position: the session table, the idempotency keys and the rolling hash. It follows
+ * The state that the decided log leads to up to a position: the session table, the idempotency keys, the protocol level and the rolling hash. It follows
  * from the log only, so it can be snapshotted, handed over, and built again from a snapshot and the log after it.
  *
  * <p>Inside a client it follows only that client's sessions, and is neither snapshotted nor compared. Not thread-safe.
@@ -18,6 +18,7 @@ public final class LogState {
     private final RollingHash hash;
     private final boolean ownSessions;
     private final DeliveredChanges changes = new DeliveredChanges();
+    private LogLevel level = LogLevel.FIRST;
     private long position;
     private long values;
     private long applied;
@@ -56,13 +57,15 @@ public final class LogState {
 
     static LogState of(LearnerSnapshot snapshot, LearnerRules rules) {
         SnapshotCodec.Content content = SnapshotCodec.read(snapshot.state());
-        return new LogState(
+        LogState state = new LogState(
                 SessionTable.restored(content.limits(), rules.restoredSessions(content.sessions()),
                         new RememberedKeys(rules.restoredKeys(content.keys())), rules),
                 new RollingHash(content.hash(), content.kept()),
                 false,
                 snapshot.instance(),
                 content.values());
+        state.level = content.level();
+        return state;
     }
 
     /** The state that a store remembers. */
@@ -80,9 +83,9 @@ public final class LogState {
         return position;
     }
 
-    /** Says which protocol level governs the instances from now on. */
-    public void useLevel(int level) {
-        sessions.useLevel(level);
+    /** Inside a client, which has not seen the log from its start: members have a level from the next instance on. */
+    void useLevel(int ofMembers) {
+        level = level.atLeast(ofMembers);
     }
 
     /**
@@ -99,6 +102,8 @@ public final class LogState {
         applied++;
         appliedBytes += batch.length();
         changes.delivered(instance, batch);
+        level = level.at(instance, batch);
+        sessions.useLevel(level.present());
         List<Run> runs = sessions.apply(instance, batch);
         for (int i = 0; i < runs.size(); i++) {
             values += runs.get(i).count();
@@ -133,7 +138,7 @@ public final class LogState {
 
     /** Begins a snapshot of the state as it is now; nothing may be applied until it is written. */
     SnapshotWriter beginSnapshot() {
-        return new SnapshotWriter(values, hash, sessions);
+        return new SnapshotWriter(level, values, hash, sessions);
     }
 
     /** How many bytes a snapshot would have at most. */

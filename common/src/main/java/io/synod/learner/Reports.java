@@ -1,6 +1,7 @@
 package io.synod.learner;
 
 import io.synod.protocol.LogId;
+import io.synod.protocol.NodeId;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.message.PrefixHash;
@@ -102,6 +103,11 @@ final class Reports {
     /** The next report is sent in the next round, changed or not. */
     void reportAtOnce() {
         atOnce = true;
+    }
+
+    /** Tells a leader what is durable here, so that it lets no learner go that has the only copy (rule M22). */
+    void answerProbe(NodeId leader, LogId logId, long durable, Effects effects) {
+        effects.send(leader, new Report(storageId, logId, durable, List.of()));
     }
 
     /** The learner stopped, and reports nothing more. */

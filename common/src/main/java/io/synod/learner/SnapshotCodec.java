@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The bytes of a {@link LogState}, big-endian. Format 2, which is read too, has no instance since which values are buffered:
+ * The bytes of a {@link LogState}, big-endian. Format 3 is written until the log names a protocol level above 2, so that earlier builds read it; then format 4, which has the level. Format 2, which is read too, has no instance since which values are buffered:
  *
  * <pre>
- *   format 4, values delivered 8, rolling hash 8
+ *   format 4
+ *   in format 4: level 1, next level 1, its first instance 8
+ *   values delivered 8, rolling hash 8
  *   kept hashes: how many 4, each: instance 8, hash 8
  *   limits: sessions 4, window 4, expiry 8, keys 4
  *   sessions: how many 4, each: opened at instance 8, ordinal 4, nonce 16, window 4, next number 8, used 8,
@@ -29,9 +31,10 @@ import java.util.List;
  */
 final class SnapshotCodec {
 
+    private static final int FORMAT_WITH_LEVEL = 4;
     private static final int FORMAT = 3;
     private static final int FORMAT_WITHOUT_SINCE = 2;
-    private static final int HEADER_BYTES = 2 * Integer.BYTES + 2 * Long.BYTES;
+    private static final int HEADER_BYTES_MAX = 2 * Integer.BYTES + 2 + 3 * Long.BYTES;
     private static final int HASH_BYTES = 2 * Long.BYTES;
     private static final int LIMITS_BYTES = 4 * Integer.BYTES + Long.BYTES;
     static final int SESSION_BYTES = 6 * Long.BYTES + 3 * Integer.BYTES;
@@ -41,6 +44,7 @@ final class SnapshotCodec {
 
     /** What was read. */
     record Content(
+            LogLevel level,
             long values,
             long hash,
             List<PrefixHash> kept,
@@ -58,7 +62,7 @@ final class SnapshotCodec {
     }
 
     static int headLength(RollingHash hash) {
-        return HEADER_BYTES + HASH_BYTES * hash.kept().size() + LIMITS_BYTES;
+        return HEADER_BYTES_MAX + HASH_BYTES * hash.kept().size() + LIMITS_BYTES;
     }
 
     static int length(Session.Buffered buffered) {
@@ -66,8 +70,13 @@ final class SnapshotCodec {
     }
 
     /** Writes all that stands before the sessions, and how many there are. */
-    static void writeHead(long values, RollingHash hash, SessionTable table, ByteBuffer out) {
-        out.putInt(FORMAT).putLong(values).putLong(hash.current());
+    static void writeHead(LogLevel level, long values, RollingHash hash, SessionTable table, ByteBuffer out) {
+        if (level.equals(LogLevel.FIRST)) {
+            out.putInt(FORMAT);
+        } else {
+            out.putInt(FORMAT_WITH_LEVEL).put((byte) level.present()).put((byte) level.next()).putLong(level.start());
+        }
+        out.putLong(values).putLong(hash.current());
         List<PrefixHash> kept = hash.kept();
         out.putInt(kept.size());
         for (PrefixHash prefix : kept) {
@@ -117,11 +126,13 @@ final class SnapshotCodec {
         ByteBuffer in = bytes.buffer();
         try {
             int format = in.getInt();
-            if (format != FORMAT && format != FORMAT_WITHOUT_SINCE) {
+            if (format < FORMAT_WITHOUT_SINCE || format > FORMAT_WITH_LEVEL) {
                 throw new IllegalArgumentException(
                         "a snapshot of format " + format + "; this build reads " + FORMAT_WITHOUT_SINCE
-                                + " and " + FORMAT);
+                                + " to " + FORMAT_WITH_LEVEL);
             }
+            LogLevel level =
+                    format == FORMAT_WITH_LEVEL ? new LogLevel(in.get(), in.get(), in.getLong()) : LogLevel.FIRST;
             long values = in.getLong();
             long hash = in.getLong();
             List<PrefixHash> kept = new ArrayList<>();
@@ -140,7 +151,7 @@ final class SnapshotCodec {
             if (in.hasRemaining()) {
                 throw new IllegalArgumentException("a snapshot with " + in.remaining() + " bytes too many");
             }
-            return new Content(values, hash, kept, limits, sessions, keys);
+            return new Content(level, values, hash, kept, limits, sessions, keys);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("a snapshot that is too short", e);
         }

@@ -26,12 +26,12 @@ final class SnapshotWriter {
     private Iterator<Session.Buffered> buffered = Collections.emptyIterator();
     private boolean inKeys;
 
-    SnapshotWriter(long values, RollingHash hash, SessionTable table) {
+    SnapshotWriter(LogLevel level, long values, RollingHash hash, SessionTable table) {
         sessions = table.open().iterator();
         keys = table.keys().all().iterator();
         keyCount = table.keys().size();
         out = ByteBuffer.allocate(SnapshotCodec.headLength(hash));
-        SnapshotCodec.writeHead(values, hash, table, out);
+        SnapshotCodec.writeHead(level, values, hash, table, out);
     }
 
     /**

@@ -7,7 +7,6 @@ import io.synod.role.Effects;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -73,9 +72,6 @@ final class TrimRequester {
     /** The last instance that former members decided, and when acceptors are asked to trim it. */
     private long takenOverAt;
     private long takeOverNanos = Long.MAX_VALUE;
-    /** The learners that reported since then. Acceptors do not wait for the others if these have missed them for a lease, too. */
-    private final BitSet reported = new BitSet();
-    private boolean excludesSilent;
     private long nextNearlyFullNanos = Long.MIN_VALUE;
 
     TrimRequester(LearnerSettings settings) {
@@ -108,7 +104,6 @@ final class TrimRequester {
     void onTakeOver(long before, long nowNanos) {
         takenOverAt = before;
         takeOverNanos = nowNanos + Math.max(settings.trim().takeOverNanos(), settings.leaseNanos());
-        reported.clear();
     }
 
     /** Another log was joined before anything was delivered: what acceptors said of the former does not count any more. */
@@ -217,7 +212,6 @@ final class TrimRequester {
     /** A learner has reported: it is waited for again. */
     void onReport(int learner) {
         excluded.remove(learner);
-        reported.set(learner);
     }
 
     /**
@@ -257,7 +251,6 @@ final class TrimRequester {
         }
         if (nowNanos >= takeOverNanos) {
             takeOverNanos = Long.MAX_VALUE;
-            excludeSilent();
             ask(takenOverAt, nowNanos);
         }
         while (!requests.isEmpty() && nowNanos >= requests.getFirst().deadlineNanos) {
@@ -270,7 +263,7 @@ final class TrimRequester {
         for (Request asking : requests) {
             wanted = Math.max(wanted, asking.wanted);
         }
-        TrimRequest request = new TrimRequest(logId, wanted, List.copyOf(excluded), goneNanos());
+        TrimRequest request = new TrimRequest(logId, wanted, List.copyOf(excluded), settings.trim().goneNanos());
         boolean sent = false;
         for (int acceptor = 0; acceptor < asked.length; acceptor++) {
             if (settings.layout().acceptorIds().contains(acceptor) && (!requests.isEmpty() || asked[acceptor] < wanted
@@ -280,21 +273,6 @@ final class TrimRequester {
             }
         }
         nextSendNanos = sent ? nowNanos + (requests.isEmpty() ? IDLE_RESEND_NANOS : RESEND_NANOS) : Long.MAX_VALUE;
-    }
-
-    /** One that does not run, or was never started, must not keep members from changing again. */
-    private void excludeSilent() {
-        for (int learner = 0; learner < settings.layout().learners(); learner++) {
-            if (isOther(learner) && !reported.get(learner)) {
-                excluded.add(learner);
-                excludesSilent = true;
-            }
-        }
-    }
-
-    private long goneNanos() {
-        excludesSilent &= !excluded.isEmpty();
-        return excludesSilent ? settings.leaseNanos() : settings.trim().goneNanos();
     }
 
     private boolean isTrimmed(Request request) {

@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Election {
 
-    /** Stands where there is no such acceptor. */
-    static final int NOBODY = -1;
-
     private static final int BACKOFFS_MAX = 6;
 
     /** The newest beacon of an acceptor, in which incarnation it sent that, and when it came. */
@@ -250,32 +247,16 @@ final class Election {
         return bits;
     }
 
-    /** The acceptors whose newest beacon says that they accept in the log, those that rejoin it among them, as a bit set. */
+    /** The acceptors whose newest beacon says that they vote in the log, as a bit set. */
     int memberBits() {
         int bits = 0;
         for (int a = 0; a < newest.length; a++) {
             Received received = newest[a];
-            if (received != null && isMember(a) && (isOfLog(received) || isRejoining(a))) {
+            if (received != null && isMember(a) && isOfLog(received)) {
                 bits |= 1 << a;
             }
         }
         return bits;
-    }
-
-    /** Returns whether an acceptor's newest beacon says that it rejoins the log: it accepts, and promises nothing yet. */
-    boolean isRejoining(int acceptor) {
-        Received received = newest[acceptor];
-        return received != null && received.beacon.status() == AcceptorBeacon.Status.REJOINING && isOfLog(acceptor);
-    }
-
-    /** The first acceptor that rejoins the log and was heard within the leader timeout, or {@link #NOBODY}. */
-    int rejoiningAcceptor(long nowNanos) {
-        for (int a = 0; a < newest.length; a++) {
-            if (isMember(a) && isRejoining(a) && !isSilent(a, nowNanos)) {
-                return a;
-            }
-        }
-        return NOBODY;
     }
 
     /**

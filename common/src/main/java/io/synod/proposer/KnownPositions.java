@@ -35,6 +35,11 @@ final class KnownPositions {
         return risen;
     }
 
+    /** The highest instance that any acceptor has trimmed: only learners are sure to have what lies below. */
+    long trimmed() {
+        return Arrays.stream(trimPoints).max().orElse(0);
+    }
+
     /** Forgets all: another log is known now. */
     void forget() {
         watermark = 0;

@@ -33,7 +33,7 @@ final class Leadership {
     private final ProposerRules rules;
     private final Pipeline pipeline;
     private final Reproposals reproposals;
-    private final Readmission readmission;
+
     private final SubmitQueue queue;
     private final List<NodeId> acceptors;
     private List<NodeId> heartbeatTo;
@@ -42,7 +42,7 @@ final class Leadership {
     private Ballot ballot = Ballot.NONE;
     private boolean recovered;
     private long firstOwn;
-    private long recoveredThrough;
+
     private long fillThrough;
     /**
      * Up to where no-ops go before all that waits, so that other members take over soon. Acceptors without room take nothing else there, and the
@@ -65,7 +65,6 @@ final class Leadership {
         this.rules = rules;
         this.pipeline = pipeline;
         this.reproposals = new Reproposals(settings, rules);
-        this.readmission = new Readmission(settings);
         this.queue = queue;
         this.acceptors = settings.layout().acceptorsById();
         Set<NodeId> nodes = new LinkedHashSet<>(settings.layout().acceptorNodes());
@@ -124,7 +123,6 @@ final class Leadership {
     void end() {
         pipeline.end();
         reproposals.end();
-        readmission.end();
         if (former != null) {
             former.end();
         }
@@ -153,23 +151,16 @@ final class Leadership {
         fillFirst = Math.max(fillFirst, instance);
     }
 
-    /** Names the acceptor that rejoins the log, or {@link Election#NOBODY}. */
-    void onRejoining(int acceptor) {
-        readmission.setTarget(acceptor);
-    }
-
     void onAccepted(int acceptor, Accepted accepted, long nowNanos) {
         pipeline.onAccepted(acceptor, accepted, nowNanos);
         if (reproposals.isActive()) {
             reproposals.onAccepted(acceptor, accepted);
         }
-        readmission.onAccepted(acceptor, accepted);
     }
 
     /** A page that may be for an extension of phase 1; the leadership's own phase 1 has taken it already. */
     void onPage(int acceptor, PromisePage page, long nowNanos) {
         reproposals.onPage(acceptor, page, nowNanos);
-        readmission.onPage(acceptor, page, nowNanos);
     }
 
     /** The members before the present ones; null where there are none, or all that they decided is trimmed. */
@@ -223,20 +214,12 @@ final class Leadership {
         if (former != null) {
             former.onRound(nowNanos, out);
         }
-        if (readmits()) {
-            readmission.onRound(new Readmission.Extent(phaseOne, firstOwn, recoveredThrough), nowNanos, out);
-        }
         phaseOne.onRound(acceptors, nowNanos, out);
         if (nowNanos >= nextHeartbeatNanos(watermark)) {
             heartbeatNanos = nowNanos;
             announcedWatermark = watermark;
             out.send(heartbeatTo, new Heartbeat(logId, ballot, watermark));
         }
-    }
-
-    /** Whether an acceptor is to be brought back, and all that phase 1 reported is decided at this ballot, so that pages show it there. */
-    private boolean readmits() {
-        return readmission.hasTarget() && recovered && pipeline.watermark() >= recoveredThrough;
     }
 
     /** When the next heartbeat is due: soon, if the last decision of a burst is not announced yet. */
@@ -264,7 +247,6 @@ final class Leadership {
             propose(phaseOne, batch, nowNanos, out);
         }
         recovered = true;
-        recoveredThrough = pipeline.next() - 1;
     }
 
     /** Proposes what waits, and no-ops up to what acceptors have accepted, as far as the window allows. */
@@ -311,11 +293,10 @@ final class Leadership {
 
     long nextDeadlineNanos(long watermark) {
         long work = Math.min(pipeline.nextDeadlineNanos(), reproposals.nextDeadlineNanos());
-        long readmit = readmits() ? readmission.nextDeadlineNanos() : Time.NO_DEADLINE;
         if (former != null) {
             work = Math.min(work, former.nextDeadlineNanos());
         }
-        return Math.min(nextHeartbeatNanos(watermark), Math.min(work, readmit));
+        return Math.min(nextHeartbeatNanos(watermark), work);
     }
 
     /** Returns whether it still proposes again what phase 1 reported. */
@@ -328,7 +309,7 @@ final class Leadership {
     }
 
     long retransmissions() {
-        return pipeline.retransmissions() + reproposals.retransmissions() + readmission.retransmissions()
+        return pipeline.retransmissions() + reproposals.retransmissions()
                 + (former == null ? 0 : former.retransmissions());
     }
 }

@@ -15,17 +15,20 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Whether other members can be proposed, by what acceptors say of themselves (rules M9, M10). */
+/** Whether other members can be proposed, by what acceptors say of themselves and by {@link MemberChecks} (rules M9, M10). */
 final class MembershipChanges {
 
     private final int self;
     private final ProposerRules rules;
     private final Election election;
     private final KnownPositions known;
+    private final MemberChecks checks;
 
-    MembershipChanges(int self, ProposerRules rules, Election election, KnownPositions known) {
+    MembershipChanges(int self, ProposerRules rules, Election election, KnownPositions known, MemberChecks checks) {
+        this.checks = checks;
         this.self = self;
         this.rules = rules;
         this.election = election;
@@ -71,15 +74,16 @@ final class MembershipChanges {
         int needed = rules.trimmedBeforeChange(all.newest().quorums());
         return trimmed >= needed ? null
                 : "everything up to instance " + below + " must be trimmed, and " + trimmed + " of the " + needed
-                        + " acceptors needed have done that";
+                        + " acceptors needed have done that; they wait until learners hold it";
     }
 
     /**
      * Returns the members that a change makes of the present ones.
      *
+     * @param promised the latest store of each acceptor that the promises of this leadership have named
      * @throws MembershipChange.RefusedException if it cannot be proposed now
      */
-    Membership check(MembershipChange change, MembersView view, long nowNanos)
+    Membership check(MembershipChange change, MembersView view, IntFunction<StorageId> promised, long nowNanos)
             throws MembershipChange.RefusedException {
         if (!view.leads()) {
             throw new MembershipChange.RefusedException(view.leaderId() == LeaderHint.NOBODY
@@ -92,9 +96,19 @@ final class MembershipChanges {
         for (MembershipChange.Place place : change.put()) {
             requireNew(place.node(), view.members());
         }
-        Membership next = change.after(view.members(), acceptor -> election.storeOf(acceptor, nowNanos));
+        Membership next = change.after(view.members(), acceptor -> {
+            StorageId heard = election.storeOf(acceptor, nowNanos);
+            boolean isPut = change.put().stream().anyMatch(
+                    place -> place.node().type().hosts(RoleType.ACCEPTOR) && place.node().id() == acceptor);
+            return heard.isKnown() || isPut ? heard : promised.apply(acceptor);
+        });
+        MembershipChange.RefusedException refusal = checks.refusal(change, view.members(), next, nowNanos);
+        if (refusal != null && rules.checksAllRoles()) {
+            throw refusal;
+        }
         int ready = 0;
         for (Member acceptor : next.acceptors()) {
+            requireNoEarlierRejoin(acceptor);
             ready += isReady(acceptor, view.members(), nowNanos) ? 1 : 0;
         }
         int needed = Math.max(next.quorums().phase1(), next.quorums().phase2());
@@ -105,6 +119,37 @@ final class MembershipChanges {
                     true);
         }
         return next;
+    }
+
+    /**
+     * Returns the change that puts the stores of members which were told to rejoin in the places of those that they lost;
+     * null if none was.
+     */
+    @Nullable
+    MembershipChange rejoins(Membership present, long nowNanos) {
+        List<MembershipChange.Place> places = new ArrayList<>();
+        for (Member acceptor : present.acceptors()) {
+            AcceptorBeacon beacon = election.beaconOf(acceptor.id());
+            if (beacon != null && beacon.status() == AcceptorBeacon.Status.REJOINING
+                    && !election.isSilent(acceptor.id(), nowNanos)
+                    && !present.names(acceptor.id(), beacon.storageId())) {
+                places.add(new MembershipChange.Place(present.layout().acceptor(acceptor.id()), "", ""));
+            }
+        }
+        return places.isEmpty() ? null : MembershipChange.of(places, List.of());
+    }
+
+    /**
+     * Earlier builds rejoin by a protocol of their own, under a storage id of a later generation. A leader of such a build
+     * would complete that among the wrong members, and fork the log.
+     */
+    private void requireNoEarlierRejoin(Member acceptor) throws MembershipChange.RefusedException {
+        AcceptorBeacon beacon = election.beaconOf(acceptor.id());
+        if (beacon != null && beacon.storageId().generation() > 1
+                && (beacon.status() == AcceptorBeacon.Status.REJOINING || !beacon.logId().isKnown())) {
+            throw new MembershipChange.RefusedException("acceptor " + acceptor.id()
+                    + " is in the middle of a rejoin of an earlier version: restart it with this one, or remove it");
+        }
     }
 
     /** Whether an acceptor will vote: its store is heard, and if it is a member already, it does not stay out. */

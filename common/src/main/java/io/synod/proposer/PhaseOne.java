@@ -212,6 +212,17 @@ final class PhaseOne {
         return counted[counted.length - settings.quorums().phase1()];
     }
 
+    /** Returns the store of the latest generation that any page has named for an acceptor; unknown for none. */
+    StorageId latestStoreOf(int acceptor) {
+        StorageId latest = StorageId.UNKNOWN;
+        for (StorageId[] named : storageIds) {
+            if (named != null && acceptor < named.length && named[acceptor].generation() > latest.generation()) {
+                latest = named[acceptor];
+            }
+        }
+        return latest;
+    }
+
     Ballot ballot() {
         return ballot;
     }

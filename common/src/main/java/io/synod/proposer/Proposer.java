@@ -15,6 +15,7 @@ import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.AcceptRefused;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptorBeacon;
+import io.synod.protocol.message.ChallengeResponse;
 import io.synod.protocol.message.Forward;
 import io.synod.protocol.message.ForwardRefused;
 import io.synod.protocol.message.Heartbeat;
@@ -22,6 +23,7 @@ import io.synod.protocol.message.Message;
 import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.PromisePage;
 import io.synod.protocol.message.ProposerMessage;
+import io.synod.protocol.message.Report;
 import io.synod.protocol.message.Repropose;
 import io.synod.protocol.message.Submit;
 import io.synod.protocol.message.Trimmed;
@@ -75,6 +77,7 @@ public class Proposer implements Role {
     private final SubmitQueue queue;
     private final Submissions submissions;
     private final KnownPositions known;
+    private final Probes probes;
     private final MembershipChanges changes;
     private List<NodeId> acceptors;
 
@@ -113,7 +116,9 @@ public class Proposer implements Role {
         this.submissions = new Submissions(settings, election, queue);
         this.acceptors = settings.layout().acceptorsById();
         this.known = new KnownPositions(Quorums.ACCEPTORS_MAX);
-        this.changes = new MembershipChanges(settings.id(), rules, election, known);
+        this.probes = new Probes(settings.timing(), random);
+        this.changes = new MembershipChanges(settings.id(), rules, election, known,
+                new MemberChecks(settings, probes, election, known));
     }
 
     @Override
@@ -127,6 +132,7 @@ public class Proposer implements Role {
     @Override
     public void onMemberships(Memberships newMemberships, long nowNanos, Effects out) {
         memberships = newMemberships;
+        probes.forget();
         useMemberships(newMemberships);
         if (members == null || newMemberships.number() <= 1) {
             enter(newMemberships.newest());
@@ -210,6 +216,8 @@ public class Proposer implements Role {
             case Repropose request -> onRepropose(request, nowNanos);
             case Forward forward -> onForward(from, forward, nowNanos, out);
             case ForwardRefused refused -> submissions.onForwardRefused(refused, out);
+            case ChallengeResponse response -> probes.onResponse(from.node(), response, nowNanos);
+            case Report report -> probes.onReport(from.node(), report, nowNanos);
         }
     }
 
@@ -246,7 +254,7 @@ public class Proposer implements Role {
         if (acceptor < 0 || current == null) {
             return;
         }
-        if (deciding != null && deciding.number() > 1
+        if (deciding != null && deciding.number() > 0
                 && !rules.isOfMember(deciding, acceptor, received.storageId())) {
             return;
         }
@@ -281,11 +289,6 @@ public class Proposer implements Role {
         if (preempted.promised().isAbove(ballot)) {
             election.backOff(nowNanos);
             follow("preempted by " + preempted.promised() + " at acceptor " + acceptor, nowNanos, out);
-        } else if (state == State.LEADER && election.isRejoining(acceptor) && election.hasRoundsLeft()) {
-            // It only accepts above this ballot, and nobody but the leader knows that a higher one is needed.
-            String reason = "acceptor " + acceptor + " rejoins, and only accepts above " + preempted.promised();
-            follow(reason, nowNanos, out);
-            campaign(reason, nowNanos, out);
         }
     }
 
@@ -324,7 +327,21 @@ public class Proposer implements Role {
         }
         if (state == State.LEADER) {
             pipeline.setMembers(election.memberBits(), nowNanos);
-            leadership.onRejoining(election.rejoiningAcceptor(nowNanos));
+            if (beacon.status() == AcceptorBeacon.Status.REJOINING) {
+                letRejoin(nowNanos);
+            }
+        }
+    }
+
+    /** Puts the stores of acceptors that were told to rejoin in the places of those that they lost. */
+    private void letRejoin(long nowNanos) {
+        MembershipChange change = memberships == null ? null : changes.rejoins(memberships.newest(), nowNanos);
+        try {
+            if (change != null) {
+                change(change, settings.changes().rejoinDistance(), nowNanos);
+            }
+        } catch (MembershipChange.RefusedException _) {
+            // The next beacon asks again, and members() says what a change waits for.
         }
     }
 
@@ -405,6 +422,7 @@ public class Proposer implements Role {
     @Override
     public void onRound(long nowNanos, Effects out) {
         followMembers(nowNanos, out);
+        probes.onRound(out);
         switch (state) {
             case FOLLOWER -> {
                 submissions.forwardLeftover(nowNanos, out);
@@ -457,12 +475,20 @@ public class Proposer implements Role {
      *
      * @param distance {@link Memberships#ALPHA}; tests have fewer
      * @return the number of the membership that is proposed: once {@link #members} shows it, or a later one, it is known whether it was this
-     * @throws MembershipChange.RefusedException if it cannot be proposed now; nothing has changed then
+     * @throws MembershipChange.RefusedException if it cannot be proposed now; nothing has changed then. Nodes that must be
+     *     heard first are probed, so that a passing refusal is worth another try after a round trip
      */
     public int change(MembershipChange change, int distance, long nowNanos) throws MembershipChange.RefusedException {
-        Membership next = changes.check(change, members(nowNanos), nowNanos);
+        PhaseOne won = phaseOne;
+        Membership next = changes.check(change, members(nowNanos),
+                acceptor -> won == null ? StorageId.UNKNOWN : won.latestStoreOf(acceptor), nowNanos);
         leadership.change(new LogEntry.Members(distance, next));
         return next.number();
+    }
+
+    /** Forgets which nodes have answered. To be called when a change is given up, and datagrams go to the former addresses again. */
+    public void forgetProbes() {
+        probes.forget();
     }
 
     /**
@@ -502,7 +528,6 @@ public class Proposer implements Role {
     private void lead(PhaseOne won, long nowNanos, Effects out) {
         leadership.begin(won);
         pipeline.setMembers(election.memberBits(), nowNanos);
-        leadership.onRejoining(election.rejoiningAcceptor(nowNanos));
         submissions.onLead();
         election.onElected(nowNanos);
         become(State.LEADER, "a phase-1 quorum promised", pipeline.next(), out);
@@ -572,7 +597,8 @@ public class Proposer implements Role {
                 queue.values(),
                 queue.bytes(),
                 stats(),
-                peers);
+                peers,
+                memberships == null || !memberships.leaveOut(settings.layout().proposer(settings.id())));
     }
 
     private ProposerStats stats() {

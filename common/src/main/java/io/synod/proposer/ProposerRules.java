@@ -28,7 +28,7 @@ class ProposerRules {
 
     /**
      * Returns whether the promise of an acceptor of storage id {@code own} counts no more, given what another promise calls that
-     * acceptor: it has lost the store that it promised with (rule S10).
+     * acceptor: an earlier build has let a later store rejoin in its place (rule S10).
      */
     boolean contradicts(StorageId named, StorageId own) {
         return named.isKnown() && named.generation() >= own.generation() && !named.equals(own);
@@ -69,6 +69,11 @@ class ProposerRules {
      */
     int trimmedBeforeChange(Quorums quorums) {
         return quorums.acceptors() - quorums.phase1() + 1;
+    }
+
+    /** Returns whether a change needs every new node at its address, a proposer that runs, and a learner with the log (rules M9, M22). */
+    boolean checksAllRoles() {
+        return true;
     }
 
     /**

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
  * @param batching how large an instance's batch may be
  * @param window how much may be in flight
  * @param queue how much may wait
+ * @param changes how members are changed
  */
 public record ProposerSettings(
         int id,
@@ -29,7 +30,8 @@ public record ProposerSettings(
         Timing timing,
         Batching batching,
         Window window,
-        Queue queue) {
+        Queue queue,
+        Changes changes) {
 
     /**
      * Intervals and timeouts, in nanoseconds.
@@ -173,6 +175,23 @@ public record ProposerSettings(
         }
     }
 
+    /**
+     * How members are changed.
+     *
+     * @param rejoinDistance how many instances after the one in which it is decided a store takes the place of a lost
+     *     one; {@link Memberships#ALPHA}, fewer in tests
+     * @param learnersMin how many learners must stay that hold all that acceptors have trimmed, 1 or more
+     */
+    public record Changes(int rejoinDistance, int learnersMin) {
+
+        public static final Changes DEFAULT = new Changes(Memberships.ALPHA, 1);
+
+        public Changes {
+            SettingRange.requireAtLeast("rejoinDistance", rejoinDistance, 1);
+            SettingRange.requireAtLeast("learnersMin", learnersMin, 1);
+        }
+    }
+
     public ProposerSettings {
         SettingRange.requireBetween("id", id, 0, Ids.MAX);
         if (quorums.acceptors() != layout.acceptorIds().count()) {
@@ -190,31 +209,35 @@ public record ProposerSettings(
     public static ProposerSettings of(int id, ClusterLayout layout, Quorums quorums) {
         return new ProposerSettings(
                 id, layout, quorums, SessionLimits.DEFAULT, Timing.DEFAULT, Batching.DEFAULT, Window.DEFAULT,
-                Queue.DEFAULT);
+                Queue.DEFAULT, Changes.DEFAULT);
     }
 
     /** Returns the same for other members of the cluster; this proposer may be none. */
     ProposerSettings withMembers(ClusterLayout members, Quorums newQuorums) {
-        return new ProposerSettings(id, members, newQuorums, sessionLimits, timing, batching, window, queue);
+        return new ProposerSettings(id, members, newQuorums, sessionLimits, timing, batching, window, queue, changes);
     }
 
     public ProposerSettings withSessionLimits(SessionLimits limits) {
-        return new ProposerSettings(id, layout, quorums, limits, timing, batching, window, queue);
+        return new ProposerSettings(id, layout, quorums, limits, timing, batching, window, queue, changes);
     }
 
     public ProposerSettings withTiming(Timing newTiming) {
-        return new ProposerSettings(id, layout, quorums, sessionLimits, newTiming, batching, window, queue);
+        return new ProposerSettings(id, layout, quorums, sessionLimits, newTiming, batching, window, queue, changes);
     }
 
     public ProposerSettings withBatching(Batching newBatching) {
-        return new ProposerSettings(id, layout, quorums, sessionLimits, timing, newBatching, window, queue);
+        return new ProposerSettings(id, layout, quorums, sessionLimits, timing, newBatching, window, queue, changes);
     }
 
     public ProposerSettings withWindow(Window newWindow) {
-        return new ProposerSettings(id, layout, quorums, sessionLimits, timing, batching, newWindow, queue);
+        return new ProposerSettings(id, layout, quorums, sessionLimits, timing, batching, newWindow, queue, changes);
     }
 
     public ProposerSettings withQueue(Queue newQueue) {
-        return new ProposerSettings(id, layout, quorums, sessionLimits, timing, batching, window, newQueue);
+        return new ProposerSettings(id, layout, quorums, sessionLimits, timing, batching, window, newQueue, changes);
+    }
+
+    public ProposerSettings withChanges(Changes newChanges) {
+        return new ProposerSettings(id, layout, quorums, sessionLimits, timing, batching, window, queue, newChanges);
     }
 }

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param queuedBytes bytes of those entries
  * @param counters what it has counted
  * @param acceptors what is known of the acceptors, by id
+ * @param member false if it was removed, or is not added yet: then it never asks to lead
  */
 public record ProposerView(
         int id,
@@ -47,7 +48,8 @@ public record ProposerView(
         long queuedValues,
         long queuedBytes,
         ProposerStats counters,
-        List<AcceptorPeer> acceptors) {
+        List<AcceptorPeer> acceptors,
+        boolean member) {
 
     public ProposerView {
         acceptors = List.copyOf(acceptors);

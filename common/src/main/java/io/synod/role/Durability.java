@@ -27,9 +27,6 @@ import io.synod.protocol.message.PromisePage;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
-import io.synod.protocol.message.Rejoin;
-import io.synod.protocol.message.RejoinRange;
-import io.synod.protocol.message.RejoinReply;
 import io.synod.protocol.message.Report;
 import io.synod.protocol.message.Repropose;
 import io.synod.protocol.message.ResendRequest;
@@ -49,16 +46,16 @@ public enum Durability {
         return switch (message) {
             // These state what an acceptor promised, accepted, noted or dropped, or what a learner has stored. Receivers rely
             // on it for good, so it must survive a crash of the sender, even if this very message caused no write.
-            case PromisePage _, Accepted _, FormReply _, RejoinReply _, Trimmed _, TrimState _, Report _ -> AFTER_COMMIT;
-            // Others rely on the storage id of a form or a rejoin, and a registration states what was delivered.
-            case Form _, Rejoin _, RegisterLearner _ -> AFTER_COMMIT;
+            case PromisePage _, Accepted _, FormReply _, Trimmed _, TrimState _, Report _ -> AFTER_COMMIT;
+            // Others rely on the storage id of a form, and a registration states what was delivered.
+            case Form _, RegisterLearner _ -> AFTER_COMMIT;
             // Hints: nothing unsafe follows if the state they describe is lost. A beacon that names a ballot promised
             // only in memory may cost a proposer a round, never a decision.
             case AcceptorBeacon _, Preempted _, AcceptRefused _, LearnerRegistered _, Heartbeat _, LeaderHint _ -> NOW;
             // The position of a value in a decided instance follows from the log, whoever states it.
             case Locate _, Located _, LocateKey _, KeyLocated _ -> NOW;
             // These state nothing durable.
-            case Prepare _, Accept _, RejoinRange _, ResendRequest _, Repropose _, DeregisterLearner _, TrimRequest _ -> NOW;
+            case Prepare _, Accept _, ResendRequest _, Repropose _, DeregisterLearner _, TrimRequest _ -> NOW;
             case Submit _, SubmitRefused _, Forward _, ForwardRefused _, Challenge _, ChallengeResponse _ -> NOW;
             // A read question asks for what was accepted and synced before: whatever anybody counted had been.
             case ReadQuestion _, ReadAnswer _ -> NOW;

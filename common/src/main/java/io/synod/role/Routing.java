@@ -33,9 +33,6 @@ import io.synod.protocol.message.ProposerMessage;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
-import io.synod.protocol.message.Rejoin;
-import io.synod.protocol.message.RejoinRange;
-import io.synod.protocol.message.RejoinReply;
 import io.synod.protocol.message.Report;
 import io.synod.protocol.message.Repropose;
 import io.synod.protocol.message.ResendRequest;
@@ -67,10 +64,10 @@ public enum Routing {
     /** Returns who may send a message, by its type. */
     public static Routing of(Message message) {
         return switch (message) {
-            case Prepare _, Accept _, RejoinRange _, Heartbeat _, SubmitRefused _, LeaderHint _ -> PROPOSER;
+            case Prepare _, Accept _, Heartbeat _, SubmitRefused _, LeaderHint _ -> PROPOSER;
             case Forward _, ForwardRefused _ -> PROPOSER;
             case PromisePage _, Preempted _, AcceptRefused _, Accepted _, Trimmed _, AcceptorBeacon _ -> ACCEPTOR;
-            case LearnerRegistered _, TrimState _, Form _, FormReply _, Rejoin _, RejoinReply _, ReadAnswer _ -> ACCEPTOR;
+            case LearnerRegistered _, TrimState _, Form _, FormReply _, ReadAnswer _ -> ACCEPTOR;
             case ResendRequest _, RegisterLearner _, DeregisterLearner _, Repropose _, ReadQuestion _ -> ANY_LEARNER;
             case Report _, TrimRequest _, Located _, KeyLocated _ -> CONFIGURED_LEARNER;
             case Submit _, Locate _, LocateKey _ -> CLIENT;

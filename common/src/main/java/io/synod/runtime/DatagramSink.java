@@ -13,7 +13,7 @@ public interface DatagramSink {
      * Called on the loop's thread; must not wait, nor throw: an exception fails the node.
      *
      * @param to whom the datagram is for
-     * @param learned the address of a client; null for a configured node, whose address the sink knows
+     * @param learned the address of a client, or of a node that is no member; null for a configured node, whose address the sink knows
      * @param datagram the bytes from position to limit, valid only during this call
      */
     void send(NodeId to, @Nullable SocketAddress learned, ByteBuffer datagram);

@@ -7,7 +7,6 @@ import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Message;
-import io.synod.protocol.message.RejoinReply;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +42,6 @@ final class EndedLogs {
             case AcceptorBeacon beacon -> beacon.logId();
             case LearnerRegistered registered -> registered.logId();
             case FormReply reply -> reply.logId();
-            case RejoinReply reply -> reply.logId();
             default -> LogId.UNKNOWN;
         };
     }

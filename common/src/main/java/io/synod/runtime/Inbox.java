@@ -2,7 +2,6 @@ package io.synod.runtime;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Levels;
-import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.RoleType;
@@ -18,7 +17,6 @@ import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.NodeMessage;
 import io.synod.protocol.message.Prepare;
-import io.synod.protocol.message.RejoinRange;
 import io.synod.role.Routing;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
@@ -85,6 +83,10 @@ final class Inbox {
             return false;
         }
         List<Message> messages = reader.messages();
+        if (guard.isStranger()) {
+            tellStranger(from, messages, nowNanos);
+            return false;
+        }
         if (endedLogs.includeStoreOf(from, messages, node.memberships())) {
             counters.countRejected(RejectReason.ENDED_LOG);
             return false;
@@ -103,6 +105,17 @@ final class Inbox {
             join(from, i, current, nowNanos);
         }
         return current;
+    }
+
+    /** Tells the memberships to a node that none of them names, which may have been removed while it was down (rule M24). */
+    private void tellStranger(Peer from, List<Message> messages, long nowNanos) {
+        counters.countRejected(RejectReason.SENDER_ID);
+        for (Message message : messages) {
+            if (message instanceof Challenge challenge) {
+                outbox.respond(from, challenge);
+            }
+        }
+        node.tellMemberships(from, nowNanos);
     }
 
     /**
@@ -246,7 +259,6 @@ final class Inbox {
             case Accept accept -> accept.ballot();
             case Prepare prepare -> prepare.ballot();
             case Heartbeat heartbeat -> heartbeat.ballot();
-            case RejoinRange range -> range.ballot();
             default -> null;
         };
         if (ballot == null) {
@@ -267,12 +279,14 @@ final class Inbox {
                 if (rejected == null) {
                     return null;
                 }
+                // A node that is probed for the first time answers before it is admitted, and has done nothing wrong.
+                rejected = Challenge.isProbe(response.token()) ? RejectReason.NOT_ADMITTED : rejected;
             } else if (message instanceof Challenge challenge) {
                 received = challenge;
             }
         }
         Peer peer = guard.peer();
-        boolean configured = reader.senderType() != NodeType.CLIENT;
+        boolean configured = !guard.isKnownByAddress();
         if (received != null && configured && peer != null) {
             // Sent to the configured address of the node, so forging a challenge is of no use.
             outbox.respond(peer, received);
@@ -282,7 +296,7 @@ final class Inbox {
             if (configured && peer != null) {
                 outbox.post(peer, challenge);
             } else {
-                outbox.sendSingle(NodeId.client(reader.incarnation()), source, challenge);
+                outbox.sendSingle(guard.nameOf(reader), source, challenge);
             }
         }
         return rejected;
@@ -291,14 +305,24 @@ final class Inbox {
     private void act(Peer from, Message message, long nowNanos) {
         if (message instanceof Challenge challenge) {
             outbox.respond(from, challenge);
+            deliverProbe(from, message, challenge.token(), nowNanos);
+        } else if (message instanceof ChallengeResponse response) {
+            deliverProbe(from, message, response.token(), nowNanos);
         } else if (message instanceof MembershipUpdate update) {
             adopt(from, update, nowNanos);
         } else if (message instanceof NodeMessage) {
-            return; // a response has taken effect, or the sender was admitted already
+            return; // it only shows that the receiver speaks its level
         } else if (node.deliver(from.sender(), message, nowNanos)) {
             counters.countMessageReceived();
         } else {
             counters.countRejected(RejectReason.NO_RECEIVER);
+        }
+    }
+
+    /** A token of admission has taken effect already, or was not needed. */
+    private void deliverProbe(Peer from, Message message, long token, long nowNanos) {
+        if (Challenge.isProbe(token) && from.node.type() != NodeType.CLIENT) {
+            node.deliver(from.sender(), message, nowNanos);
         }
     }
 

@@ -2,6 +2,8 @@ package io.synod.runtime;
 
 import io.synod.protocol.Levels;
 import io.synod.protocol.Quorums;
+import io.synod.protocol.membership.Continuation;
+import io.synod.protocol.membership.Memberships;
 import java.io.Serial;
 
 /** A node can take no part in the cluster's log, since it would do something else than the others: it stops before it acts on anything. */
@@ -23,6 +25,14 @@ public final class IncompatibleNodeException extends RuntimeException {
         return new IncompatibleNodeException("the log was formed by " + text(formed)
                 + ", and this node is configured with "
                 + text(configured) + ": give it the same paxos.cluster.acceptors (or replicas) and paxos.quorum.*");
+    }
+
+    static IncompatibleNodeException ofContinuation(Memberships log, Continuation configured) {
+        String after = log.number() > 2 ? "" : " after instance " + (log.previousStart() - 1);
+        return new IncompatibleNodeException("log " + log.logId() + " continues "
+                + (log.continues().isKnown() ? "log " + log.continues() + after : "no other")
+                + ", and this node is configured with paxos.cluster.continues=" + configured
+                + ": give every service the same value");
     }
 
     /** What health, logs and commands show of it. */

@@ -4,6 +4,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
+import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Message;
@@ -38,6 +39,7 @@ public final class Node {
     private static final int PASSES_MAX = 16;
 
     private final NodeSettings settings;
+    private final NodeRules rules;
     private final Role[] roles;
     private final NodeId self;
     private final Sender selfAsSender;
@@ -88,6 +90,7 @@ public final class Node {
             RandomGenerator random,
             NodeRules rules) {
         this.settings = settings;
+        this.rules = rules;
         this.roles = roles.toArray(Role[]::new);
         requireHosted(settings, roles);
         this.self = settings.nodeId();
@@ -207,6 +210,11 @@ public final class Node {
                 && !newest.quorums().equals(settings.quorums())) {
             // An acceptor may have formed the log by its own: who counts others would break rules S4 and S6.
             throw IncompatibleNodeException.ofQuorums(newest.quorums(), settings.quorums());
+        }
+        Continuation configured = settings.continuation();
+        if (configured != null && settings.type() != NodeType.CLIENT && newest.number() > 0
+                && !rules.fits(newMemberships, configured)) {
+            throw IncompatibleNodeException.ofContinuation(newMemberships, configured);
         }
         boolean changed = newMemberships.number() > Math.max(1, memberships.number());
         memberships = newMemberships;

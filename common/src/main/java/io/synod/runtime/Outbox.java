@@ -140,7 +140,7 @@ final class Outbox {
         }
     }
 
-    /** Sends one small message at once to a client that is not admitted yet. */
+    /** Sends one small message at once to a client or a stranger that is not admitted yet. */
     void sendSingle(NodeId to, SocketAddress address, Message message) {
         DatagramWriter writer = take();
         writer.append(message, MessageSize.of(message));

@@ -47,7 +47,7 @@ final class Peer {
     /** Whether the admitted incarnation is an acceptor of a log that another has continued. Belongs to {@link EndedLogs}. */
     boolean endedLog;
 
-    /** Where a client is answered; null for a configured node. */
+    /** Where a client or a stranger is answered; null for a configured node. */
     @Nullable
     SocketAddress address;
 

@@ -1,6 +1,7 @@
 package io.synod.runtime;
 
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.Ids;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.codec.DatagramReader;
@@ -11,6 +12,7 @@ import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * process can do. So a late datagram of an earlier incarnation is neither acted on nor replaces the current one, and what was recorded
  * before this node started is refused by its sequence, which is below that of the response. An incarnation that was replaced is never
  * admitted again. Everything that is kept is bounded.
+ *
+ * <p>A <em>stranger</em> is a node that is neither configured nor a member, and has missed a change of members. It is
+ * admitted at its source address as a client is, only to be told the memberships.
  */
 final class PeerGuard {
 
@@ -46,7 +51,11 @@ final class PeerGuard {
     private volatile Map<NodeType, @Nullable Peer[]> configured = Map.of();
     private final ClientTable clients;
 
+    private final Map<NodeId, Peer> strangers = new LinkedHashMap<>();
+    private int membershipNumber;
     private @Nullable Peer peer;
+    private boolean stranger;
+    private boolean knownByAddress;
     private final TokenBucket clientChallenges = new TokenBucket(CLIENT_CHALLENGES_MAX, CLIENT_CHALLENGE_NANOS);
     private final ChallengeLimiter limiter = new ChallengeLimiter();
 
@@ -63,6 +72,7 @@ final class PeerGuard {
 
     /** Knows all members. Those that are members no more stay known: one that was away finds out from whom it knows. */
     void use(Memberships memberships) {
+        membershipNumber = memberships.number();
         memberships.newest().nodes().forEach(this::know);
         if (memberships.previous() != null) {
             memberships.previous().nodes().forEach(this::know);
@@ -77,6 +87,7 @@ final class PeerGuard {
         @Nullable Peer[] before = configured.getOrDefault(node.type(), new @Nullable Peer[0]);
         @Nullable Peer[] peers = Arrays.copyOf(before, Math.max(before.length, node.id() + 1));
         peers[node.id()] = new Peer(node);
+        strangers.remove(node);
         Map<NodeType, @Nullable Peer[]> all = new EnumMap<>(NodeType.class);
         all.putAll(configured);
         all.put(node.type(), peers);
@@ -115,18 +126,46 @@ final class PeerGuard {
         NodeType type = header.senderType();
         int id = header.senderId();
         peer = null;
+        stranger = false;
+        knownByAddress = type == NodeType.CLIENT;
         if (type == NodeType.CLIENT) {
             return identifyClient(id, header.incarnation());
         }
         @Nullable Peer[] peers = configured.get(type);
         if (peers == null || id < 0 || id >= peers.length || peers[id] == null) {
-            return RejectReason.SENDER_ID;
+            return identifyStranger(header);
         }
         if (type == settings.type() && id == settings.id()) {
             return RejectReason.OWN;
         }
         peer = peers[id];
         return null;
+    }
+
+    private @Nullable RejectReason identifyStranger(DatagramReader header) {
+        stranger = settings.type() != NodeType.CLIENT && membershipNumber > 1
+                && header.membershipNumber() < membershipNumber
+                && header.senderId() >= 0 && header.senderId() <= Ids.MAX
+                && (header.senderType() == NodeType.REPLICA) == settings.layout().replicas();
+        knownByAddress = stranger;
+        peer = stranger ? strangers.get(nameOf(header)) : null;
+        return stranger ? null : RejectReason.SENDER_ID;
+    }
+
+    /** Whether the sender last identified is a stranger. */
+    boolean isStranger() {
+        return stranger;
+    }
+
+    /** Whether the sender last identified is answered at its source address, as clients and strangers are. */
+    boolean isKnownByAddress() {
+        return knownByAddress;
+    }
+
+    /** Returns the name of the sender last identified. */
+    NodeId nameOf(DatagramReader header) {
+        return header.senderType() == NodeType.CLIENT ? NodeId.client(header.incarnation())
+                : NodeId.of(header.senderType(), header.senderId());
     }
 
     private @Nullable RejectReason identifyClient(int id, long incarnation) {
@@ -157,15 +196,14 @@ final class PeerGuard {
                     ? RejectReason.LEFT_INCARNATION
                     : RejectReason.NOT_ADMITTED;
         }
-        boolean client = header.senderType() == NodeType.CLIENT;
-        if (client && !source.equals(sender.address)) {
+        if (knownByAddress && !source.equals(sender.address)) {
             // At another address it gets a new challenge, unless someone else replays its datagrams from there.
             return sender.window.isNew(header.sequence()) ? RejectReason.NOT_ADMITTED : RejectReason.REPLAYED;
         }
         if (!sender.window.accept(header.sequence())) {
             return RejectReason.REPLAYED;
         }
-        if (client) {
+        if (header.senderType() == NodeType.CLIENT) {
             clients.touch(sender);
         }
         return null;
@@ -184,7 +222,7 @@ final class PeerGuard {
                 header.senderId(),
                 header.incarnation(),
                 admittedOf(header),
-                addressOf(header, source),
+                addressOf(source),
                 nowNanos);
     }
 
@@ -196,14 +234,14 @@ final class PeerGuard {
     @Nullable
     RejectReason admit(DatagramReader header, SocketAddress source, long token, long nowNanos) {
         long incarnation = header.incarnation();
-        SocketAddress address = addressOf(header, source);
+        SocketAddress address = addressOf(source);
         if (!tokens.isValid(
                 token, header.senderType(), header.senderId(), incarnation, admittedOf(header), address, nowNanos)) {
             return RejectReason.TOKEN;
         }
         Peer admitted = peer;
         if (admitted == null) {
-            admitted = clients.add(incarnation);
+            admitted = stranger ? strangers.computeIfAbsent(nameOf(header), Peer::new) : clients.add(incarnation);
             peer = admitted;
         }
         if (admitted.incarnation() != incarnation) {
@@ -219,19 +257,19 @@ final class PeerGuard {
 
     /**
      * Returns whether the sender of the datagram last judged, which is not admitted, may be sent a challenge now, and counts it as sent.
-     * A client gets none that is longer than what it sent, since it is answered at an address that may be forged.
+     * A client or a stranger gets none that is longer than what it sent, since it is answered at an address that may be forged.
      */
     boolean mayChallenge(DatagramReader header, long nowNanos) {
         Peer named = peer;
-        boolean client = header.senderType() == NodeType.CLIENT;
         NodeType type = header.senderType();
         int id = header.senderId();
         long incarnation = header.incarnation();
-        if ((client && header.isShorterThan(CHALLENGE)) || !limiter.mayChallenge(type, id, incarnation, nowNanos,
-                client ? CLIENT_CHALLENGE_INTERVAL_NANOS : CHALLENGE_INTERVAL_NANOS)) {
+        if ((knownByAddress && header.isShorterThan(CHALLENGE))
+                || !limiter.mayChallenge(type, id, incarnation, nowNanos,
+                        knownByAddress ? CLIENT_CHALLENGE_INTERVAL_NANOS : CHALLENGE_INTERVAL_NANOS)) {
             return false;
         }
-        TokenBucket challenges = client || named == null ? clientChallenges : named.challenges;
+        TokenBucket challenges = knownByAddress || named == null ? clientChallenges : named.challenges;
         if (!challenges.take(nowNanos)) {
             return false;
         }
@@ -244,7 +282,7 @@ final class PeerGuard {
         return header.senderType() == NodeType.CLIENT || peer == null ? 0 : peer.incarnation();
     }
 
-    private static @Nullable SocketAddress addressOf(DatagramReader header, SocketAddress source) {
-        return header.senderType() == NodeType.CLIENT ? source : null;
+    private @Nullable SocketAddress addressOf(SocketAddress source) {
+        return knownByAddress ? source : null;
     }
 }

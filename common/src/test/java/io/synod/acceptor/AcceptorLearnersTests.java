@@ -131,7 +131,7 @@ class AcceptorLearnersTests {
         for (int wish = 0; wish < 3; wish++) {
             Acceptor acceptor = new Acceptor(AcceptorSettings.of(0, replicas, Quorums.majority(3)),
                     new AcceptorRecovery(AcceptorBench.STORAGE, AcceptorBench.NOTED, AcceptorBench.LOG, Ballot.NONE, 0,
-                            List.of(), RejoinState.NONE, 0, null),
+                            List.of(), false, 0, null),
                     new SplittableRandom(1));
             Effects effects = new Effects();
             Sender replica = new Sender(replicas.learner(0), 5);
@@ -459,6 +459,7 @@ class AcceptorLearnersTests {
     void oneThatWasPreemptedHereIsNoLeader() {
         Ballot higher = new Ballot(2, 1, 6);
         bench.prepare(higher, 1);
+        bench.pass(0);
         bench.nowNanos += 1_000_000;
         bench.give(AcceptorBench.proposerOf(BALLOT), new Heartbeat(AcceptorBench.LOG, BALLOT, 12));
         bench.accept(BALLOT, 1, VALUE);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
 import io.synod.protocol.message.Accept;
 import io.synod.protocol.message.AcceptRefused;
 import io.synod.protocol.message.Accepted;
@@ -118,6 +119,7 @@ class AcceptorPaperTests {
     void aRepeatedPrepareIsNotALeaderHeardAgain() {
         AcceptorBench bench = new AcceptorBench();
         bench.prepare(LOW, 1);
+        bench.pass(0);
         for (int repeat = 1; repeat <= 4; repeat++) {
             bench.nowNanos += 250_000_000;
             bench.prepare(LOW, 1);
@@ -418,7 +420,7 @@ class AcceptorPaperTests {
 
     private static AcceptorRecovery forgetful(AcceptorRecovery recovered) {
         return new AcceptorRecovery(recovered.storageId(), recovered.noted(), recovered.logId(), Ballot.NONE,
-                recovered.trimPoint(), List.of(), recovered.rejoin(), recovered.watermark(),
+                recovered.trimPoint(), List.of(), recovered.rejoins(), recovered.watermark(),
                 recovered.memberships());
     }
 
@@ -445,5 +447,23 @@ class AcceptorPaperTests {
             bench.report(learner, 1, instance);
         }
         assertThat(bench.view().trimPoint()).isEqualTo(instance);
+    }
+
+    /** Otherwise rivals preempt every candidate where a sync takes longer than the leader timeout. */
+    @Test
+    void l1TheSilenceOfACandidateCountsFromWhenItsPromiseIsDurable() {
+        AcceptorBench slow = new AcceptorBench();
+        long second = 1_000_000_000L;
+        slow.acceptor.onCommitBegun();
+        slow.acceptor.onMessage(AcceptorBench.proposerOf(new Ballot(4, 0, 5)),
+                new Prepare(new Ballot(4, 0, 5), 1, LogId.UNKNOWN), slow.nowNanos, slow.effects);
+        slow.acceptor.onCommitted();
+        slow.nowNanos += 2 * second;
+        slow.acceptor.onRound(slow.nowNanos, slow.effects);
+        assertThat(slow.view().leaderSilentMicros()).as("after the commit that was under way").isZero();
+
+        slow.pass(0);
+        slow.pass(second);
+        assertThat(slow.view().leaderSilentMicros()).isEqualTo(1_000_000);
     }
 }

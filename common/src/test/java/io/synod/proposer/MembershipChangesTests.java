@@ -15,6 +15,9 @@ import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.MembershipChange;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.AcceptorBeacon.Status;
+import io.synod.protocol.message.Challenge;
+import io.synod.protocol.message.ChallengeResponse;
+import io.synod.role.Effects;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,8 +31,10 @@ class MembershipChangesTests {
 
     private final Election election =
             new Election(ProposerSettings.of(0, LAYOUT, Quorums.majority(3)), 1, ProposerRig.random(1));
-    private final MembershipChanges changes =
-            new MembershipChanges(0, new ProposerRules(), election, new KnownPositions(Quorums.ACCEPTORS_MAX));
+    private final KnownPositions known = new KnownPositions(Quorums.ACCEPTORS_MAX);
+    private final Probes probes = new Probes(ProposerSettings.Timing.DEFAULT, ProposerRig.random(2));
+    private final MembershipChanges changes = new MembershipChanges(0, new ProposerRules(), election, known,
+            new MemberChecks(ProposerSettings.of(0, LAYOUT, Quorums.majority(3)), probes, election, known));
     private final MembersView view = new MembersView(
             Membership.configured(Levels.CURRENT, LAYOUT, Quorums.majority(3), 1)
                     .formed(List.of(store(0), store(1), store(2))),
@@ -53,7 +58,7 @@ class MembershipChangesTests {
     }
 
     private Membership check(MembershipChange change) throws MembershipChange.RefusedException {
-        return changes.check(change, view, NOW);
+        return changes.check(change, view, acceptor -> new StorageId(3, acceptor), NOW);
     }
 
     private static MembershipChange add(int acceptor) {
@@ -82,5 +87,54 @@ class MembershipChangesTests {
         // One of a log that has ended names none.
         hear(0, other, LogId.UNKNOWN, Status.OUT, PROMISED);
         assertThatThrownBy(() -> check(add(0))).hasMessageContaining("has the store of a former member");
+    }
+
+    @Test
+    void onlyAMemberThatWasToldToRejoinGetsItsNewStoreNamed() throws Exception {
+        StorageId fresh = new StorageId(1, 500);
+        hear(1, fresh, LogId.UNKNOWN, Status.OUT, Ballot.NONE);
+        hear(3, new StorageId(1, 501), LogId.UNKNOWN, Status.REJOINING, Ballot.NONE);
+        assertThat(changes.rejoins(view.members(), NOW)).isNull();
+
+        hear(1, fresh, LogId.UNKNOWN, Status.REJOINING, Ballot.NONE);
+        assertThat(changes.rejoins(view.members(), NOW)).isEqualTo(add(1));
+        assertThat(check(add(1)).storageIds()).containsExactly(store(0), fresh, store(2));
+    }
+
+    @Test
+    void nothingButItsRemovalIsProposedWhileAnEarlierBuildRejoins() throws Exception {
+        hear(1, new StorageId(2, 500), LOG, Status.REJOINING, PROMISED);
+        assertThat(changes.rejoins(view.members(), NOW)).isNull();
+        assertThatThrownBy(() -> check(remove(0)))
+                .hasMessageContaining("acceptor 1 is in the middle of a rejoin of an earlier version");
+        assertThat(check(remove(1)).acceptors()).hasSize(2);
+    }
+
+    @Test
+    void aMemberThatIsDownKeepsTheLatestStoreThatPromisesHaveNamed() throws Exception {
+        long later = NOW + 10 * ProposerSettings.Timing.DEFAULT.leaderTimeoutNanos();
+        for (int acceptor = 0; acceptor < 2; acceptor++) {
+            election.onBeacon(acceptor, 1, new AcceptorBeacon(store(acceptor), LOG, Status.VOTING, PROMISED,
+                    Ballot.NONE, 0, 0, 0, 0, 0, false), later);
+        }
+        MembershipChange raise = new MembershipChange(List.of(), List.of(), null, null, Levels.TRIAL);
+        assertThat(changes.check(raise, view, acceptor -> new StorageId(3, acceptor), later).storageIds())
+                .containsExactly(store(0), store(1), new StorageId(3, 2));
+    }
+
+    @Test
+    void anAnswerFromOneAddressDoesNotCountForAnother() {
+        NodeId learner = NodeId.of(NodeType.LEARNER, 1);
+        Effects effects = new Effects();
+        assertThat(probes.isAt(learner, "right:1", NOW)).isFalse();
+        probes.onRound(effects);
+        ChallengeResponse response = new ChallengeResponse(((Challenge) effects.now().getFirst().message()).token());
+        probes.onResponse(learner, response, NOW);
+        assertThat(probes.isAt(learner, "right:1", NOW)).isTrue();
+        assertThat(probes.isAt(learner, "right:1", NOW + 10_000_000_000L)).as("long ago").isFalse();
+
+        assertThat(probes.isAt(learner, "mistyped:1", NOW)).isFalse();
+        probes.onResponse(learner, response, NOW);
+        assertThat(probes.isAt(learner, "mistyped:1", NOW)).isFalse();
     }
 }

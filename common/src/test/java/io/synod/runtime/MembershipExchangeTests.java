@@ -17,6 +17,7 @@ import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.Report;
+import io.synod.protocol.message.Repropose;
 import io.synod.protocol.message.Submit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -238,5 +239,61 @@ class MembershipExchangeTests {
         cluster.settle();
         assertThat(learner.role().messages()).containsExactly(heartbeat);
         assertThat(learner.node.failure()).isNull();
+    }
+
+    private TestCluster.Host startContinuing(NodeType type, Continuation continuation) {
+        return cluster.start(NodeSettings.of(type, 0, 500, TestCluster.CLUSTER, LAYOUT, TestCluster.DATAGRAM_BYTES)
+                .withHeapBuffers().withContinuation(continuation));
+    }
+
+    @Test
+    void m16ANodeThatTakesOverSomethingElseThanTheLogStopsAndSaysBoth() {
+        Membership first = formed(Levels.CURRENT, 7).newest();
+        LogId ended = new LogId(0xE);
+        Memberships recovered = Memberships.formed(first, new Continuation(ended, 12));
+        Memberships changed = recovered.decided(new Membership(2, first.level(), false, first.quorums(), 1,
+                first.acceptors(), first.proposers(), first.learners()), Memberships.ALPHA, 40);
+        for (Memberships log : List.of(recovered, changed)) {
+            TestCluster.Host same = startContinuing(NodeType.LEARNER, new Continuation(ended, 12));
+            TestCluster.Host more = startContinuing(NodeType.PROPOSER, new Continuation(ended, 21));
+            adopt(same, log);
+            adopt(more, log);
+            cluster.settle();
+            assertThat(same.node.failure()).isNull();
+            assertThat(more.node.failure()).isInstanceOf(IncompatibleNodeException.class).hasMessageContainingAll(
+                    "continues log " + ended + " after instance 12", "paxos.cluster.continues=" + ended + ":21");
+        }
+        TestCluster.Host alone = startContinuing(NodeType.LEARNER, new Continuation(ended, 21));
+        adopt(alone, formed(Levels.CURRENT, 7));
+        cluster.settle();
+        assertThat(alone.node.failure()).hasMessageContaining("continues no other");
+    }
+
+    /** The others have restarted with a configuration that lacks it, and no membership that they remember has it. */
+    @Test
+    void m24ANodeThatNobodyKnowsAnyMoreIsToldTheMembersAndNotActedOn() {
+        TestCluster.Host removed = cluster.start(NodeSettings.of(NodeType.LEARNER, 1, 600, TestCluster.CLUSTER,
+                new ClusterLayout(1, 2, 2, false), TestCluster.DATAGRAM_BYTES).withHeapBuffers());
+        Memberships known = formed(Levels.CURRENT, 7);
+        Runnable speak = () -> {
+            for (int i = 0; i < 5; i++) {
+                removed.role().sendNextRound(proposer.name, new Repropose(1, 1));
+                cluster.now += 100_000_000;
+                cluster.settle();
+            }
+        };
+        adopt(proposer, known);
+        speak.run();
+        assertThat(cluster.recordedFor(removed.name)).as("before members have changed").isEmpty();
+
+        Membership first = known.newest();
+        Memberships changed = known.decided(new Membership(2, first.level(), false, first.quorums(), 1,
+                first.acceptors(), first.proposers(), first.learners()), Memberships.ALPHA, 40);
+        adopt(proposer, changed);
+        speak.run();
+        assertThat(removed.role().memberships.getLast()).isEqualTo(changed);
+        assertThat(cluster.recordedFor(removed.name)).extracting(TestCluster.Datagram::learned)
+                .containsOnly(removed.address);
+        assertThat(proposer.role().messages()).isEmpty();
     }
 }

@@ -23,7 +23,6 @@ import io.synod.protocol.message.Message;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
 import io.synod.protocol.message.RegisterLearner;
-import io.synod.protocol.message.Rejoin;
 import io.synod.protocol.message.Report;
 import io.synod.protocol.message.ResendRequest;
 import io.synod.protocol.message.Submit;
@@ -194,7 +193,7 @@ class SealedNodesTests {
                 new PromisePage(own, 1, PromisePage.NOTHING_ABOVE, List.of(), 0, 0, log, new StorageId(1, 9),
                         List.of()),
                 new Accepted(own, 1, 0, null), new Trimmed(1), new Report(storage, log, 1, List.of()),
-                new TrimRequest(LogId.UNKNOWN, 1), new Form(storage), new Rejoin(storage));
+                new TrimRequest(LogId.UNKNOWN, 1), new Form(storage));
         for (Message message : forbidden) {
             long before = rejected(RejectReason.NO_RIGHT);
             client.role().sendNextRound(ACCEPTOR, message);

@@ -119,7 +119,7 @@ final class TestCluster {
 
     /** Lets two nodes admit each other. */
     void meet(Host a, Host b) {
-        a.role().sendNextRound(b.name, new Challenge(0));
+        a.role().sendNextRound(b.name, new Challenge(-1));
         settle();
         a.role().received.clear();
         b.role().received.clear();

@@ -77,6 +77,11 @@ class NodeObservabilityConfiguration {
     }
 
     @Bean
+    HealthIndicator removalHealthIndicator(NodeViews views) {
+        return NodeHealth.removal(views);
+    }
+
+    @Bean
     IdsAsText idsAsText() {
         return new IdsAsText();
     }

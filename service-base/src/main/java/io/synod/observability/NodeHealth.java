@@ -119,12 +119,18 @@ public final class NodeHealth {
      * until it has rejoined; one whose log is not formed yet only waits for the others, as they do for it.
      */
     public static HealthIndicator membership(NodeViews views) {
-        return () -> {
-            Map<RoleType, String> absences = views.absences();
-            Health.Builder health = absences.isEmpty() ? Health.up() : Health.outOfService();
-            absences.forEach((role, why) -> health.withDetail(role.name().toLowerCase(Locale.ROOT), why));
-            return health.build();
-        };
+        return () -> upWithout(views.absences());
+    }
+
+    /** Component {@code removal}: out of service where the node was removed from the cluster, so that its log has an end. */
+    public static HealthIndicator removal(NodeViews views) {
+        return () -> upWithout(views.removals());
+    }
+
+    private static Health upWithout(Map<RoleType, String> reasons) {
+        Health.Builder health = reasons.isEmpty() ? Health.up() : Health.outOfService();
+        reasons.forEach((role, why) -> health.withDetail(role.name().toLowerCase(Locale.ROOT), why));
+        return health.build();
     }
 
     /** Component {@code quorum}: whether the roles see those that they need. */

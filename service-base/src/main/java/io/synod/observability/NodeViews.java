@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,20 +119,35 @@ public final class NodeViews {
 
     /** Returns why roles do not take part though the others do; empty while all of this node do. */
     public Map<RoleType, String> absences() {
-        Map<RoleType, String> absences = new EnumMap<>(RoleType.class);
+        return collect(NodeViews::absence);
+    }
+
+    /** Returns what roles say that were removed from the cluster; empty while none was. */
+    public Map<RoleType, String> removals() {
+        return collect(NodeViews::removal);
+    }
+
+    private Map<RoleType, String> collect(BiFunction<RoleProbe<?>, Object, @Nullable String> say) {
+        Map<RoleType, String> said = new EnumMap<>(RoleType.class);
         Views views = current();
         for (RoleProbe<?> probe : probes) {
-            String absence = absence(probe, views == null ? null : views.roles().get(probe.role()));
-            if (absence != null) {
-                absences.put(probe.role(), absence);
+            Object view = views == null ? null : views.roles().get(probe.role());
+            String words = view == null || view instanceof String ? null : say.apply(probe, view);
+            if (words != null) {
+                said.put(probe.role(), words);
             }
         }
-        return absences;
+        return said;
     }
 
     @SuppressWarnings("unchecked")
-    private static <V> @Nullable String absence(RoleProbe<V> probe, @Nullable Object view) {
-        return view == null || view instanceof String ? null : probe.absence((V) view);
+    private static <V> @Nullable String absence(RoleProbe<V> probe, Object view) {
+        return probe.absence((V) view);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <V> @Nullable String removal(RoleProbe<V> probe, Object view) {
+        return probe.removal((V) view);
     }
 
     @SuppressWarnings("unchecked")

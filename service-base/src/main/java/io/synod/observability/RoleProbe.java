@@ -29,4 +29,9 @@ public interface RoleProbe<V> {
     default @Nullable String absence(V view) {
         return null;
     }
+
+    /** In words, that the role has a store of the log and is a member no more; null otherwise. Called on any thread. */
+    default @Nullable String removal(V view) {
+        return null;
+    }
 }

@@ -92,6 +92,7 @@ class MembersIT {
             refused(cluster, "members remove learner 0", "must stay");
             refused(cluster, "members remove acceptor 7", "acceptor-7 is no member");
             refused(cluster, "members move acceptor 1 127.0.0.1:9", "acceptor-1 runs where it is");
+            refused(cluster, "members add proposer 1 127.0.0.1:9", "proposer-1 is not heard at 127.0.0.1:9");
             assertThat(cluster.synod().run("status").requireOk().out()).contains("4 of 4 acceptors vote");
 
             cluster.synod().run("stop").requireOk();
@@ -120,12 +121,28 @@ class MembersIT {
         try (ProcessCluster cluster = ProcessCluster.up(directory, "--replicas", "3")) {
             cluster.synod().run("submit", "one").requireOk();
             members(cluster, "add replica 3");
+            String leader = cluster.leader(List.of("replica-0", "replica-1", "replica-2", "replica-3"));
+            assertThat(cluster.post(leader, "/actuator/members", "{\"remove\":\"replica-0\"}").status()).isEqualTo(200);
+            requireRemoved(cluster, "replica-0");
             members(cluster, "remove replica 0");
             cluster.synod().run("submit", "two").requireOk();
             Await.until("the new replica has all", Duration.ofSeconds(30),
                     () -> cluster.deliveredLog("replica-3").equals(cluster.deliveredLog("replica-1")));
             assertThat(cluster.deliveredLog("replica-3")).hasSize(2);
             assertThat(cluster.synod().run("status").requireOk().out()).contains("3 of 3 acceptors vote");
+        }
+    }
+
+    /** The first replica runs on, and commands would take its log for the whole. */
+    private void requireRemoved(ProcessCluster cluster, String replica) {
+        Await.until(replica + " is not ready", Duration.ofSeconds(30),
+                () -> cluster.get(replica, "/actuator/health/readiness").status() == 503);
+        assertThat(cluster.log(replica)).contains("it was removed");
+        assertThat(cluster.get(replica, "/api/position").status()).isEqualTo(503);
+        for (Synod.Result refused : List.of(cluster.synod().run("tail"),
+                cluster.synod().run("backup", directory.resolve("backup").toString()))) {
+            assertThat(refused.exit()).isNotZero();
+            assertThat(refused.err()).contains("learner 0 is not in membership 3");
         }
     }
 

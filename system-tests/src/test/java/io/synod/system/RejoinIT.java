@@ -94,7 +94,7 @@ class RejoinIT {
 
             Synod.Result rejoin = cluster.synod().run("rejoin", "acceptor", "2", "--deadline", "2s");
             assertThat(rejoin.exit()).isEqualTo(UNKNOWN);
-            assertThat(rejoin.err()).contains("acceptor 0 (which does not vote itself)");
+            assertThat(rejoin.err()).contains("which a leader must make a member; no proposer leads");
             Synod.Result submit = cluster.synod().run("submit", "2", "--deadline", "3s");
             assertThat(submit.exit()).isEqualTo(UNREACHABLE);
             Logs.requireEachLineOnceInOrder(cluster, List.of("learner-0"), 1);

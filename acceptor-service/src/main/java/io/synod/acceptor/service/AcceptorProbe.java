@@ -2,6 +2,7 @@ package io.synod.acceptor.service;
 
 import io.synod.acceptor.Acceptor;
 import io.synod.acceptor.AcceptorView;
+import io.synod.acceptor.RejoinView;
 import io.synod.observability.Condition;
 import io.synod.observability.RoleProbe;
 import io.synod.protocol.RoleType;
@@ -29,18 +30,31 @@ final class AcceptorProbe implements RoleProbe<AcceptorView> {
 
     @Override
     public Condition quorum(AcceptorView view) {
-        return new Condition(view.status() == Status.VOTING, words(view));
+        return new Condition(view.status() == Status.VOTING && view.removed() == null, words(view));
     }
 
     @Override
     public @Nullable String absence(AcceptorView view) {
         return switch (view.status()) {
-            case FORMING, VOTING -> null;
+            case FORMING -> null;
+            case VOTING -> view.rejoin().stage() == RejoinView.Stage.ADMITTED ? words(view) : view.removed();
             case REJOINING, OUT -> words(view);
         };
     }
 
+    @Override
+    public @Nullable String removal(AcceptorView view) {
+        return view.removed();
+    }
+
+    /** Returns the reason of the acceptor's status, and what a new member waits for. */
+    static String reason(AcceptorView view) {
+        return view.rejoin().stage() != RejoinView.Stage.ADMITTED ? view.reason()
+                : view.reason() + ", and waits until learners hold all up to instance " + view.rejoin().last()
+                        + ", which was decided without it";
+    }
+
     private static String words(AcceptorView view) {
-        return AcceptorStatusLogger.words(view.id(), view.status(), view.reason(), view.rejoin().remedy());
+        return AcceptorStatusLogger.words(view.id(), view.status(), reason(view), view.rejoin().remedy());
     }
 }

@@ -47,7 +47,7 @@ final class AcceptorStatusLogger implements OutputSink {
             case ADD -> "; ./synod rejoin acceptor " + id + " adds it to the members again";
             case EMPTY_AND_REJOIN ->
                     "; stop it, empty its directory and start it again, then " + command + " brings it back";
-            case NEW_CLUSTER -> "; with these quorums nobody can rejoin";
+            case NEW_CLUSTER -> "; with these quorums nobody can rejoin, and only ./synod recover helps";
         };
     }
 }

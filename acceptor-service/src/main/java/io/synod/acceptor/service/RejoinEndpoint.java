@@ -23,7 +23,7 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.util.MimeType;
 
 /**
- * {@code POST /actuator/rejoin}: tells an acceptor that lost what it knew to come back (rule S10); it answers at once, and
+ * {@code POST /actuator/rejoin}: tells an acceptor that lost what it knew to come back, by a change of members that the leader makes (rule S10); it answers at once, and
  * {@code GET} tells how it stands. 409 with the reason where the acceptor is not out, or cannot rejoin.
  */
 @Endpoint(id = "rejoin")
@@ -36,12 +36,12 @@ public final class RejoinEndpoint {
      * How the acceptor stands.
      *
      * @param acceptor its id
-     * @param status whether it votes
-     * @param reason in words: whom it waits for, what it takes in, or why it stays out
+     * @param status whether it votes; {@code REJOINING} until the change of members is complete
+     * @param reason in words: what it waits for, or why it stays out
      * @param storageId names this incarnation of its store
-     * @param waitsFor the acceptors whose answers it waits for, by id
-     * @param missing while it takes in what the leader proposes again: the first instance that it lacks; otherwise 0
-     * @param last the last instance that it must have; 0 while no leader has told it
+     * @param waitsFor always empty, since it asks no other acceptor; there for programs that read it
+     * @param missing while the change is not complete: the first instance that it has not trimmed; otherwise 0
+     * @param last then the last instance that the members before it decided; otherwise 0
      */
     public record Standing(int acceptor, AcceptorBeacon.Status status, String reason, String storageId,
             List<Integer> waitsFor, long missing, long last) {}
@@ -86,7 +86,9 @@ public final class RejoinEndpoint {
 
     private static Standing standing(AcceptorView view) {
         RejoinView rejoin = view.rejoin();
-        return new Standing(view.id(), view.status(), view.reason(), view.storageId().toString(), rejoin.waitsFor(),
+        AcceptorBeacon.Status status =
+                rejoin.stage() == RejoinView.Stage.ADMITTED ? AcceptorBeacon.Status.REJOINING : view.status();
+        return new Standing(view.id(), status, AcceptorProbe.reason(view), view.storageId().toString(), List.of(),
                 rejoin.missing(), rejoin.last());
     }
 

@@ -3,6 +3,7 @@ package io.synod.acceptor.storage;
 import io.synod.acceptor.AcceptedPages;
 import io.synod.acceptor.AcceptorRecovery;
 import io.synod.acceptor.AcceptorWrite;
+import io.synod.protocol.StorageId;
 import io.synod.protocol.message.AcceptedEntry;
 import java.io.IOException;
 import java.util.List;
@@ -16,11 +17,12 @@ interface AcceptorTable extends AutoCloseable {
      * @param commit the number of the last commit, which {@code recovery} includes
      * @param recovery what its commits amount to, without what was accepted
      * @param accepted where something was accepted above the trim point
+     * @param inEarlierRejoin whether an earlier build left it in the middle of a rejoin
      */
-    record Loaded(long commit, AcceptorRecovery recovery, AcceptedPages accepted) {}
+    record Loaded(long commit, AcceptorRecovery recovery, AcceptedPages accepted, boolean inEarlierRejoin) {}
 
     /**
-     * Reads and checks everything; called once, before the first commit.
+     * Reads and checks everything; called before the first commit of writes.
      *
      * @throws IOException if anything cannot be read or understood
      */
@@ -33,6 +35,14 @@ interface AcceptorTable extends AutoCloseable {
      * @throws IOException if they are not known to be durable
      */
     void commit(long commit, List<AcceptorWrite> writes) throws IOException;
+
+    /**
+     * Makes it, in one commit, an empty store of another id that was told to rejoin.
+     *
+     * @param commit the commit's number, one above the last
+     * @throws IOException if that is not known to be durable
+     */
+    void rejoinAnew(long commit, StorageId storageId) throws IOException;
 
     /**
      * Reads what was accepted, from an instance on, until it comes to so many bytes; at least one if there is any. May be called by

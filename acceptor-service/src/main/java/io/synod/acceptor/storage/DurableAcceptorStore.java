@@ -135,6 +135,13 @@ public final class DurableAcceptorStore implements AcceptorStore {
         table = engine;
         AcceptorTable.Loaded loaded = engine.load();
         opened.requireAllRecovered(loaded.commit(), reached, marks);
+        if (loaded.inEarlierRejoin()) {
+            // To the others that is a store lost once more.  It holds only copies of what they have.
+            log.info("An earlier version left the store in {} in the middle of a rejoin: it rejoins anew, as {}", path,
+                    fresh.storageId());
+            engine.rejoinAnew(loaded.commit() + 1, fresh.storageId());
+            loaded = engine.load();
+        }
         lastCommit = loaded.commit();
         TableBatches stored = new TableBatches(engine, loaded.accepted());
         batches = stored;
@@ -162,7 +169,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
         }
         for (int i = 0; i < writes.size(); i++) {
             boolean quick = switch (writes.get(i)) {
-                case AcceptorWrite.TrimAdvanced _, AcceptorWrite.TrimAdopted _ -> false; // files are deleted after it
+                case AcceptorWrite.TrimAdvanced _ -> false; // files are deleted after it
                 case AcceptorWrite.BatchAccepted accepted -> accepted.ballot().proposerId() != proposerHere;
                 default -> true;
             };

@@ -71,13 +71,7 @@ final class RocksTable implements AcceptorTable {
     public Loaded load() throws IOException {
         try (ReadOptions all = new ReadOptions().setFillCache(false).setVerifyChecksums(true)
                 .setReadaheadSize(READ_AHEAD_BYTES)) {
-            StateRecords records = new StateRecords(identity.tag());
-            try (RocksIterator iterator = db.newIterator(state, all)) {
-                for (iterator.seekToFirst(); iterator.isValid(); iterator.next()) {
-                    records.add(iterator.key(), iterator.value());
-                }
-                iterator.status();
-            }
+            StateRecords records = readState(all);
             AcceptorRecovery recovery = records.recovery(identity.storageId());
             promised = recovery.promised();
             AcceptedPages pages = new AcceptedPages();
@@ -86,9 +80,35 @@ final class RocksTable implements AcceptorTable {
                 check(iterator, recovery, pages);
                 iterator.status();
             }
-            return new Loaded(records.commit(), recovery, pages);
+            return new Loaded(records.commit(), recovery, pages, records.isInEarlierRejoin());
         } catch (RocksDBException e) {
             throw RocksEngine.failed("cannot be read", e);
+        }
+    }
+
+    private StateRecords readState(ReadOptions options) throws IOException, RocksDBException {
+        StateRecords records = new StateRecords(identity.tag());
+        try (RocksIterator iterator = db.newIterator(state, options)) {
+            for (iterator.seekToFirst(); iterator.isValid(); iterator.next()) {
+                records.add(iterator.key(), iterator.value());
+            }
+            iterator.status();
+        }
+        return records;
+    }
+
+    @Override
+    public void rejoinAnew(long commit, StorageId storageId) throws IOException {
+        try (ReadOptions options = new ReadOptions()) {
+            engine.begin(commit, batch);
+            for (byte[] name : readState(options).keys()) {
+                batch.delete(state, name);
+            }
+            batch.deleteRange(accepted, instanceKey(0), instanceKey(Long.MAX_VALUE));
+            put(new AcceptorWrite.ToldToRejoin(storageId));
+            engine.commit(batch);
+        } catch (RocksDBException e) {
+            throw RocksEngine.failed("cannot commit", e);
         }
     }
 
@@ -160,20 +180,8 @@ final class RocksTable implements AcceptorTable {
             case AcceptorWrite.WatermarkKnown(long watermark) ->
                     batch.put(state, StateRecords.WATERMARK, StateRecords.number(watermark));
             case AcceptorWrite.TrimAdvanced(long trimPoint) -> putTrim(trimPoint);
-            case AcceptorWrite.TrimAdopted(long trimPoint) -> putTrim(trimPoint);
-            case AcceptorWrite.PeerRenewed(int acceptorId, StorageId storageId) ->
-                    batch.put(state, StateRecords.notedKey(acceptorId), StateRecords.storageId(storageId));
-            case AcceptorWrite.Renewed(StorageId storageId) ->
+            case AcceptorWrite.ToldToRejoin(StorageId storageId) ->
                     batch.put(state, StateRecords.RENEWED, StateRecords.storageId(storageId));
-            case AcceptorWrite.Admitted(Ballot above, var logId, List<StorageId> noted) -> {
-                promised = above;
-                batch.put(state, StateRecords.ADMITTED, StateRecords.admitted(above, logId));
-                for (int id = 0; id < noted.size(); id++) {
-                    batch.put(state, StateRecords.notedKey(id), StateRecords.storageId(noted.get(id)));
-                }
-            }
-            case AcceptorWrite.Rejoined(var logId) ->
-                    batch.put(state, StateRecords.LOG, StateRecords.number(logId.value()));
         }
     }
 

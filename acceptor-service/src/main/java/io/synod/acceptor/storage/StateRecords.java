@@ -1,7 +1,6 @@
 package io.synod.acceptor.storage;
 
 import io.synod.acceptor.AcceptorRecovery;
-import io.synod.acceptor.RejoinState;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
@@ -30,9 +29,10 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>{@code identity}</td><td>{@link StoreIdentity} as text</td></tr>
  * <tr><td>{@code commit}</td><td>tag and number of the last commit ({@link CommitTag#mark})</td></tr>
  * <tr><td>{@code promised}</td><td>the highest ballot promised or accepted at: round 8, proposer 4, incarnation 8</td></tr>
- * <tr><td>{@code log}</td><td>the log that was formed or rejoined, 8</td></tr>
- * <tr><td>{@code renewed}</td><td>the storage id, if it is not the one of the identity any more: generation 8, random 8</td></tr>
- * <tr><td>{@code admitted}</td><td>the ballot above which it accepts since it rejoined, 20, and the log that it rejoins, 8</td></tr>
+ * <tr><td>{@code log}</td><td>the log that was formed or joined, 8</td></tr>
+ * <tr><td>{@code renewed}</td><td>once it was told to rejoin, the storage id, which counts instead of the identity's: generation 8,
+ * random 8</td></tr>
+ * <tr><td>{@code admitted}</td><td>only from earlier builds: others admitted it to their rejoin; a ballot 20, a log 8</td></tr>
  * <tr><td>{@code watermark}</td><td>an instance up to which all is decided, 8</td></tr>
  * <tr><td>{@code memberships}</td><td>who belongs to the cluster ({@link MembershipBytes})</td></tr>
  * <tr><td>{@code trim}</td><td>the trim point, 8</td></tr>
@@ -48,9 +48,10 @@ final class StateRecords {
     static final byte[] WATERMARK = name("watermark");
     static final byte[] MEMBERSHIPS = name("memberships");
     static final byte[] RENEWED = name("renewed");
-    static final byte[] ADMITTED = name("admitted");
+
     static final int BALLOT_BYTES = 2 * Long.BYTES + Integer.BYTES;
 
+    private static final byte[] ADMITTED = name("admitted");
     private static final byte[] NOTED = name("noted/");
 
     private final CommitTag tag;
@@ -62,7 +63,7 @@ final class StateRecords {
     private long watermark;
     private @Nullable Memberships memberships;
     private StorageId renewed = StorageId.UNKNOWN;
-    private RejoinState admitted = RejoinState.NONE;
+    private boolean admitted;
 
     StateRecords(CommitTag tag) {
         this.tag = tag;
@@ -90,12 +91,6 @@ final class StateRecords {
         ByteBuffer buffer = ByteBuffer.allocate(BALLOT_BYTES);
         writeBallot(ballot, buffer);
         return buffer.array();
-    }
-
-    static byte[] admitted(Ballot above, LogId logId) {
-        ByteBuffer buffer = ByteBuffer.allocate(BALLOT_BYTES + Long.BYTES);
-        writeBallot(above, buffer);
-        return buffer.putLong(logId.value()).array();
     }
 
     static void writeBallot(Ballot ballot, ByteBuffer buffer) {
@@ -128,7 +123,7 @@ final class StateRecords {
             } else if (Arrays.equals(key, RENEWED)) {
                 renewed = new StorageId(buffer.getLong(), buffer.getLong());
             } else if (Arrays.equals(key, ADMITTED)) {
-                admitted = RejoinState.admitted(readBallot(buffer), new LogId(buffer.getLong()));
+                admitted = true;
             } else if (key.length == NOTED.length + Integer.BYTES && ByteBuffer.wrap(key).slice(0, NOTED.length).equals(
                     ByteBuffer.wrap(NOTED))) {
                 note(ByteBuffer.wrap(key).getInt(NOTED.length), new StorageId(buffer.getLong(), buffer.getLong()));
@@ -176,13 +171,25 @@ final class StateRecords {
     /** Returns what was read, without what was accepted. */
     AcceptorRecovery recovery(StorageId ownStorageId) {
         StorageId storageId = renewed.isKnown() ? renewed : ownStorageId;
-        return new AcceptorRecovery(storageId, noted, logId, promised, trimPoint, List.of(), rejoin(), watermark,
+        return new AcceptorRecovery(storageId, noted, logId, promised, trimPoint, List.of(),
+                renewed.isKnown() && !logId.isKnown(), watermark,
                 memberships);
     }
 
-    /** A store with a later storage id and no log was told to rejoin. */
-    private RejoinState rejoin() {
-        boolean isAsking = admitted.equals(RejoinState.NONE) && renewed.isKnown() && !logId.isKnown();
-        return isAsking ? RejoinState.ASKING : admitted;
+    /**
+     * Returns whether an earlier build began to rejoin with this store, under a storage id of a later generation, and did
+     * not complete that. The members that formed the log would count such a store, though it lacks what they decided.
+     */
+    boolean isInEarlierRejoin() {
+        return renewed.generation() > 1 && !(admitted && logId.isKnown());
+    }
+
+    /** Returns the keys of all records of the state but the identity and the last commit. */
+    List<byte[]> keys() {
+        List<byte[]> keys = new ArrayList<>(List.of(PROMISED, LOG, TRIM, WATERMARK, MEMBERSHIPS, RENEWED, ADMITTED));
+        for (int acceptorId = 0; acceptorId < noted.size(); acceptorId++) {
+            keys.add(notedKey(acceptorId));
+        }
+        return keys;
     }
 }

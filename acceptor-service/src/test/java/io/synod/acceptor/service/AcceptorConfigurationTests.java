@@ -10,7 +10,6 @@ import io.synod.acceptor.Acceptor;
 import io.synod.acceptor.AcceptorRecovery;
 import io.synod.acceptor.AcceptorSettings;
 import io.synod.acceptor.AcceptorView;
-import io.synod.acceptor.RejoinState;
 import io.synod.acceptor.Remedy;
 import io.synod.cluster.ConfigurationException;
 import io.synod.config.NodeDescription;
@@ -173,15 +172,16 @@ class AcceptorConfigurationTests {
         ClusterLayout layout = new ClusterLayout(3, 1, 1, false);
         AcceptorSettings settings = AcceptorSettings.of(0, layout, Quorums.majority(3));
         Map<Status, Boolean> absent = new EnumMap<>(Status.class);
-        for (RejoinState state : List.of(RejoinState.NONE, RejoinState.ASKING,
-                RejoinState.admitted(new Ballot(3, 0, 1), new LogId(5)))) {
-            AcceptorRecovery recovery = new AcceptorRecovery(new StorageId(2, 7), List.of(), LogId.UNKNOWN, Ballot.NONE,
-                    0, List.of(), state, 0, null);
+        for (boolean rejoins : List.of(false, true)) {
+            AcceptorRecovery recovery = new AcceptorRecovery(new StorageId(1, 7), List.of(), LogId.UNKNOWN, Ballot.NONE,
+                    0, List.of(), rejoins, 0, null);
             Acceptor acceptor = new Acceptor(settings, recovery, new SplittableRandom(1));
             acceptor.onStart(0, new Effects());
             AcceptorProbe probe = new AcceptorProbe(acceptor);
             AcceptorView view = probe.view(0);
             absent.put(view.status(), probe.absence(view) != null);
+            acceptor.onStorageFailed("EIO", 0, new Effects());
+            absent.put(probe.view(0).status(), probe.absence(probe.view(0)) != null);
         }
         assertThat(absent).containsOnly(Map.entry(Status.FORMING, false), Map.entry(Status.REJOINING, true),
                 Map.entry(Status.OUT, true));

@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.synod.acceptor.AcceptorWrite;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
-import io.synod.protocol.LogId;
-import io.synod.protocol.StorageId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,17 +47,6 @@ class CommitsOnTheLoopTests {
         }
         try (StoreBench bench = StoreBench.open(directory())) {
             assertThat(bench.recovered.accepted()).as("with what was left when the loop ended").hasSize(4);
-        }
-    }
-
-    @Test
-    void whatIsTrimmedInARejoinIsDeletedBesideTheLoop() {
-        try (StoreBench bench = StoreBench.open(directory(), RocksTable::open, -1, () -> 0)) {
-            StorageId renewed = new StorageId(4, 1);
-            assertThat(bench.commitHere(new AcceptorWrite.Renewed(renewed), new AcceptorWrite.Admitted(
-                    StoreBench.BALLOT, new LogId(77), List.of(renewed)))).isTrue();
-            assertThat(bench.commitHere(new AcceptorWrite.TrimAdopted(4))).isFalse();
-            assertThat(List.of(bench.nextReport(), bench.nextReport())).containsExactly("committed 1", "committed 2");
         }
     }
 

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.synod.acceptor.AcceptorRecovery;
 import io.synod.acceptor.AcceptorReplay;
 import io.synod.acceptor.AcceptorWrite;
-import io.synod.acceptor.RejoinState;
 import io.synod.acceptor.StoredBatches;
 import io.synod.acceptor.UnreadableBatchException;
 import io.synod.protocol.Ballot;
@@ -95,6 +94,11 @@ class DurableAcceptorStoreTests {
         }
 
         @Override
+        public void rejoinAnew(long commit, StorageId storageId) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public void reclaim(long trimPoint) {
             throw new UnsupportedOperationException();
         }
@@ -140,27 +144,21 @@ class DurableAcceptorStoreTests {
     }
 
     @Test
-    void aStoreThatRejoinsRemembersHowFarItHasCome() {
-        Ballot above = new Ballot(2, 1, 3);
-        LogId log = new LogId(77);
-        StorageId later = new StorageId(4, -9);
-        List<AcceptorWrite> writes = List.of(new AcceptorWrite.StorageNoted(1, new StorageId(1, 8)),
-                new AcceptorWrite.Renewed(new StorageId(2, 6)), new AcceptorWrite.Renewed(later),
-                new AcceptorWrite.Admitted(above, log, List.of(later, new StorageId(3, 3), new StorageId(1, 2))),
-                new AcceptorWrite.TrimAdopted(4), StoreBench.accepted(5, 10),
-                new AcceptorWrite.PeerRenewed(2, new StorageId(2, 2)), new AcceptorWrite.Rejoined(log),
-                new AcceptorWrite.Renewed(new StorageId(5, 1)));
+    void aStoreRemembersThatItWasToldToRejoinUntilItIsAMember() {
         AcceptorReplay replay = new AcceptorReplay(StoreBench.STORAGE);
-        for (AcceptorWrite write : writes) {
+        List<Boolean> rejoins = new ArrayList<>();
+        for (AcceptorWrite write : List.of(new AcceptorWrite.StorageNoted(1, new StorageId(1, 8)),
+                new AcceptorWrite.ToldToRejoin(StoreBench.STORAGE), new AcceptorWrite.LogFormed(new LogId(77)))) {
             replay.apply(write);
             try (StoreBench bench = StoreBench.open(directory())) {
                 assertThat(bench.commit(write)).isEqualTo("committed 1");
             }
             try (StoreBench bench = StoreBench.open(directory())) {
                 assertThat(bench.recovered).isEqualTo(replay.recovery());
+                rejoins.add(bench.recovered.rejoins());
             }
         }
-        assertThat(replay.recovery().rejoin()).isEqualTo(RejoinState.admitted(above, log));
+        assertThat(rejoins).containsExactly(false, true, false);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.synod.acceptor.storage;
 
 import io.synod.acceptor.AcceptorWrite;
+import io.synod.protocol.StorageId;
 import io.synod.protocol.message.AcceptedEntry;
 import java.io.IOException;
 import java.util.List;
@@ -37,6 +38,11 @@ class FailingTable implements AcceptorTable {
             throw failure;
         }
         table.commit(commit, writes);
+    }
+
+    @Override
+    public void rejoinAnew(long commit, StorageId storageId) throws IOException {
+        table.rejoinAnew(commit, storageId);
     }
 
     @Override

@@ -110,13 +110,14 @@ record ClusterState(List<ServiceState> services, Quorums quorums, List<ServiceNa
      */
     boolean isQuorumLost() {
         List<ServiceState> acceptors = with(RoleType.ACCEPTOR);
-        return acceptors.stream().filter(acceptor -> !acceptor.hasLostData()).count() < neededToGoOn();
+        long intact = acceptors.stream().filter(acceptor -> !acceptor.hasLostData()).count();
+        // Who leads needs no promises from the present members, and can still replace one.
+        return intact < (leader() == null ? neededToGoOn() : quorums.phase2());
     }
 
-    /** So many acceptors with their data decide, and bring back one that lost it. */
+    /** So many acceptors with their data choose a leader, decide, and bring back one that lost it. */
     int neededToGoOn() {
-        int acceptors = quorums.acceptors();
-        return Math.max(quorums.phase2(), Math.max(acceptors - quorums.phase1() + 1, (acceptors - 1) / 2 + 1));
+        return Math.max(quorums.phase1(), quorums.phase2());
     }
 
     /**

@@ -111,6 +111,14 @@ final class LocalServices {
         return isReady(here(port));
     }
 
+    /** Returns whether the service at a port has started: it is ready, or says that it was removed, and so never will be by itself. */
+    boolean hasStarted(int port) {
+        Rest.Answer answer = get(port, READINESS);
+        return answer != null && (answer.isOk()
+                || answer.body().path("components").path("removal").path("status").asString("")
+                        .equals("OUT_OF_SERVICE"));
+    }
+
     private boolean isReady(PeerAddress service) {
         Rest.Answer answer = get(service, READINESS);
         return answer != null && answer.isOk();

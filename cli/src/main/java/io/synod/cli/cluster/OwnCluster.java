@@ -184,7 +184,7 @@ public final class OwnCluster implements AutoCloseable {
     /**
      * Tells an acceptor that lost what it knew to rejoin; one that cannot be told so now says why, and is to be told again.
      *
-     * @return false if it cannot since members have changed, and must be added again by {@link #changeMembers}
+     * @return false if it is not among the members, and must be added again by {@link #changeMembers}
      */
     public boolean rejoin(ServiceName acceptor) {
         Rest.Answer answer = http.post(httpPort(acceptor), "/actuator/rejoin", "{}");
@@ -232,7 +232,7 @@ public final class OwnCluster implements AutoCloseable {
         ClusterFile file = file();
         MembersCalls calls = new MembersCalls(file, file.calls(null), deadline, _ -> {});
         String node = NodeId.of(service.type(), service.id()).toString();
-        if (member && !http.isReady(httpPort(service))) {
+        if (member && !http.hasStarted(httpPort(service))) {
             throw new CommandFailure(ExitStatus.REFUSED, service + " is not ready");
         }
         JsonNode members = calls.awaitComplete();

@@ -240,6 +240,8 @@ record ServiceState(ServiceName name, @Nullable ServiceProcess process, boolean 
         String noVotes = whyNoVotes();
         if (noVotes != null) {
             complaints.add(noVotes);
+        } else if (acceptor().path("removed").isString()) {
+            complaints.add(acceptor().path("reason").asString(""));
         }
         if (isDiskNearlyFull()) {
             complaints.add("takes nothing new: its disk is nearly full");

@@ -124,7 +124,7 @@ final class StartUp {
             LocalCluster.pause((long) POLL_MILLIS * queue.starting().size());
             for (ServiceName service : queue.starting()) {
                 requireAlive(service);
-                if (http.isReady(plan.httpPort(service))) {
+                if (http.hasStarted(plan.httpPort(service))) {
                     queue.ready(service);
                     progress.line("%6.1f s  %s is ready".formatted(seconds(), service));
                 } else {

@@ -28,7 +28,8 @@ import tools.jackson.databind.JsonNode;
         name = "rejoin",
         description = {
                 "Brings back an acceptor that lost what it knew: restarted without its store, or on an empty directory.",
-                "Waits until it votes, and says what for. Refused if it is not out, or its directory must be emptied first."
+                "The leader puts its new store in the place of the lost one, by a change of members.",
+                "Waits until that is complete, and says what for. Refused if it is not out, or its directory must be emptied first."
         })
 public final class RejoinCommand implements Callable<Integer> {
 
@@ -73,10 +74,10 @@ public final class RejoinCommand implements Callable<Integer> {
         while (!tell(rest, file)) {
             await(endNanos);
         }
-        JsonNode standing = look(rest);
+        JsonNode standing = look(rest, file);
         while (!isVoting(standing)) {
             await(endNanos);
-            standing = look(rest);
+            standing = look(rest, file);
         }
         spec.commandLine().getOut().println(role + " " + id + " votes again, as " + text(standing, "storageId"));
         spec.commandLine().getOut().flush();
@@ -106,7 +107,7 @@ public final class RejoinCommand implements Callable<Integer> {
             return false;
         }
         if (answer.status() == CONFLICT && text(answer.body(), "remedy").equals("ADD")) {
-            // The members have changed since the log was formed: one that lost its store is added like a new one.
+            // It is not among the members any more, so it is added like a new one.
             new MembersCalls(file, cluster.calls(file), deadline, this::say)
                     .change(Map.of("put", file.addresses().layout().acceptor(id).toString()));
             return true;
@@ -115,7 +116,7 @@ public final class RejoinCommand implements Callable<Integer> {
                 REFUSED.contains(answer.status()) ? ExitStatus.REFUSED : ExitStatus.FAILED, answer.problem());
     }
 
-    private JsonNode look(Rest rest) {
+    private JsonNode look(Rest rest, ClusterFile file) {
         Rest.Answer answer;
         try {
             answer = rest.get(PATH, ANSWER_MAX);
@@ -126,12 +127,24 @@ public final class RejoinCommand implements Callable<Integer> {
             throw new CommandFailure(ExitStatus.FAILED, answer.problem());
         }
         JsonNode standing = answer.body();
-        long last = standing.path("last").asLong(0);
         if (!isVoting(standing)) {
-            say(text(standing, "reason")
-                    + (last == 0 ? "" : "; has all below instance " + standing.path("missing").asLong(0)));
+            say(text(standing, "reason") + (standing.path("last").asLong(0) == 0 ? leaderWaitsFor(file) : ""));
         }
         return standing;
+    }
+
+    /** Only proposers know why no change is made. Returns words to add; none if they do not say. */
+    private String leaderWaitsFor(ClusterFile file) {
+        try {
+            JsonNode members = new MembersCalls(file, cluster.calls(file), deadline, this::say).look();
+            if (!members.path("leads").asBoolean(false)) {
+                return "; no proposer leads, and 'synod status' says why";
+            }
+            String waitsFor = text(members, "waitsFor");
+            return waitsFor.isEmpty() ? "" : "; a change of members is under way: " + waitsFor;
+        } catch (CommandFailure _) {
+            return "";
+        }
     }
 
     private static boolean isVoting(JsonNode standing) {
@@ -153,7 +166,7 @@ public final class RejoinCommand implements Callable<Integer> {
     private void await(long endNanos) throws InterruptedException {
         if (System.nanoTime() >= endNanos) {
             throw new CommandFailure(
-                    ExitStatus.UNKNOWN, role + " " + id + " does not vote after " + deadline.toMillis() / 1_000
+                    ExitStatus.UNKNOWN, role + " " + id + " is not back after " + deadline.toMillis() / 1_000
                             + " s: " + told);
         }
         TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);

@@ -261,13 +261,14 @@ class RestCommandTests {
         answers.add(new Canned(409, "{\"acceptorStatus\":\"FORMING\",\"detail\":\"its log is being formed\"}"));
         answers.add(new Canned(200, waiting));
         answers.add(new Canned(200, waiting));
-        answers.add(new Canned(200, "{\"status\":\"REJOINING\",\"reason\":\"takes in\",\"missing\":4,\"last\":9}"));
+        answers.add(new Canned(200,
+                "{\"status\":\"REJOINING\",\"reason\":\"waits for learners\",\"missing\":4,\"last\":9}"));
         answers.add(new Canned(200, "{\"status\":\"VOTING\",\"storageId\":\"2:ab\"}"));
         assertThat(execute("rejoin", "acceptor", "1")).isZero();
         assertThat(requests).containsExactly("POST /actuator/rejoin {}", "POST /actuator/rejoin {}",
                 "GET /actuator/rejoin", "GET /actuator/rejoin", "GET /actuator/rejoin");
         assertThat(err.toString().lines()).containsExactly("acceptor 1: its log is being formed",
-                "acceptor 1: waits for acceptor 0", "acceptor 1: takes in; has all below instance 4");
+                "acceptor 1: waits for acceptor 0", "acceptor 1: waits for learners");
         assertThat(out.toString().strip()).isEqualTo("acceptor 1 votes again, as 2:ab");
     }
 
@@ -280,7 +281,7 @@ class RestCommandTests {
         answers.add(new Canned(200, "{}"));
         answers.add(new Canned(200, "{\"status\":\"OUT\",\"reason\":\"waits for acceptor 2\"}"));
         assertThat(execute("rejoin", "acceptor", "1", "--deadline", "0s")).isEqualTo(ExitStatus.UNKNOWN.code());
-        assertThat(err.toString()).contains("acceptor 1 does not vote after 0 s: waits for acceptor 2");
+        assertThat(err.toString()).contains("acceptor 1 is not back after 0 s: waits for acceptor 2");
         assertThat(execute("rejoin", "acceptor", "3")).isEqualTo(ExitStatus.USAGE.code());
         assertThat(execute("rejoin", "learner", "1")).isEqualTo(ExitStatus.USAGE.code());
         stopLearner();

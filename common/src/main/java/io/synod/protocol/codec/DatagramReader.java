@@ -239,7 +239,7 @@ public final class DatagramReader {
 
     private @Nullable RejectReason readMessage(int typeCode, int body, int length) {
         MessageType type = MessageType.ofCode(typeCode, level);
-        if (isOfOtherLevel() && (type == null || !type.isOfEveryLevel())) {
+        if (MessageType.isRetired(typeCode) || (isOfOtherLevel() && (type == null || !type.isOfEveryLevel()))) {
             return null;
         }
         if (type == null) {

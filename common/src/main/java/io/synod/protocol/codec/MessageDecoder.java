@@ -41,9 +41,6 @@ import io.synod.protocol.message.PromisePage;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
-import io.synod.protocol.message.Rejoin;
-import io.synod.protocol.message.RejoinRange;
-import io.synod.protocol.message.RejoinReply;
 import io.synod.protocol.message.Report;
 import io.synod.protocol.message.Repropose;
 import io.synod.protocol.message.ResendRequest;
@@ -110,10 +107,6 @@ final class MessageDecoder {
                     case LOCATE_KEY ->
                             new LocateKey(knownLogId(in), first(in), sessionId(in), number(in), digest(in));
                     case KEY_LOCATED -> keyLocated(in);
-                    case REJOIN -> new Rejoin(knownStorageId(in));
-                    case REJOIN_REPLY ->
-                            new RejoinReply(in.getBoolean(), logId(in), ballotOrNone(in), storageIds(in));
-                    case REJOIN_RANGE -> rejoinRange(in);
                     case MEMBERSHIP -> membership(in);
                     case READ_QUESTION -> new ReadQuestion(in.getLong(), knownLogId(in));
                     case READ_ANSWER ->
@@ -309,14 +302,6 @@ final class MessageDecoder {
         Memberships memberships = MembershipBytes.readMemberships(in.getRest().buffer());
         in.require(memberships != null);
         return memberships == null ? null : new MembershipUpdate(memberships);
-    }
-
-    private RejoinRange rejoinRange(WireReader in) {
-        Ballot ballot = ballot(in);
-        long first = first(in);
-        long last = instance(in);
-        in.require(last >= first - 1);
-        return new RejoinRange(ballot, first, last);
     }
 
     private List<StorageId> storageIds(WireReader in) {

@@ -36,9 +36,6 @@ import io.synod.protocol.message.PromisePage;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
-import io.synod.protocol.message.Rejoin;
-import io.synod.protocol.message.RejoinRange;
-import io.synod.protocol.message.RejoinReply;
 import io.synod.protocol.message.Report;
 import io.synod.protocol.message.Repropose;
 import io.synod.protocol.message.ResendRequest;
@@ -156,12 +153,6 @@ final class MessageEncoder {
                 out.putLong(located.number()).putLong(located.deliveredAt()).putInt(located.index());
                 digest(located.value(), out);
             }
-            case Rejoin rejoin -> storageId(rejoin.storageId(), out);
-            case RejoinReply reply -> {
-                out.put(Codes.of(reply.voting())).putLong(reply.logId().value());
-                ballot(reply.promised(), out);
-                storageIds(reply.storageIds(), out);
-            }
             case MembershipUpdate update -> out.put(MembershipBytes.of(update.memberships()));
             case ReadQuestion question -> out.putLong(question.number()).putLong(question.logId().value());
             case ReadAnswer answer -> {
@@ -170,10 +161,6 @@ final class MessageEncoder {
                 out.putLong(answer.highest());
             }
             case LevelTrial trial -> out.putLong(trial.sequence());
-            case RejoinRange range -> {
-                ballot(range.ballot(), out);
-                out.putLong(range.first()).putLong(range.last());
-            }
         }
     }
 

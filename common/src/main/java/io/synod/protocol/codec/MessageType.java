@@ -28,9 +28,6 @@ import io.synod.protocol.message.PromisePage;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
-import io.synod.protocol.message.Rejoin;
-import io.synod.protocol.message.RejoinRange;
-import io.synod.protocol.message.RejoinReply;
 import io.synod.protocol.message.Report;
 import io.synod.protocol.message.Repropose;
 import io.synod.protocol.message.ResendRequest;
@@ -71,9 +68,6 @@ public enum MessageType {
     ECHO_REPLY(26, ChallengeResponse.class),
     LOCATE(27, Locate.class),
     LOCATED(28, Located.class),
-    REJOIN(29, Rejoin.class),
-    REJOIN_REPLY(30, RejoinReply.class),
-    REJOIN_RANGE(31, RejoinRange.class),
     LOCATE_KEY(32, LocateKey.class),
     KEY_LOCATED(33, KeyLocated.class),
     MEMBERSHIP(34, MembershipUpdate.class),
@@ -83,6 +77,9 @@ public enum MessageType {
 
     /** Stands in a frame that holds a part of a message instead of a message. */
     public static final int FRAGMENT_CODE = 127;
+
+    private static final int RETIRED_FIRST = 29;
+    private static final int RETIRED_LAST = 31;
 
     private static final @Nullable MessageType[] BY_CODE = new @Nullable MessageType[128];
 
@@ -112,6 +109,14 @@ public enum MessageType {
     public static @Nullable MessageType ofCode(int code, int level) {
         MessageType type = code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
         return type == LEVEL_TRIAL && level < Levels.TRIAL ? null : type;
+    }
+
+    /**
+     * Returns whether a code is that of a message which only earlier builds of protocol level 2 send. Receivers pass
+     * over it, because the other messages of its datagram are good.
+     */
+    static boolean isRetired(int code) {
+        return code >= RETIRED_FIRST && code <= RETIRED_LAST;
     }
 
     /** Returns whether a message never changes, whatever the level: what nodes find out with which level the others speak. */
@@ -149,9 +154,6 @@ public enum MessageType {
             case ChallengeResponse _ -> ECHO_REPLY;
             case Locate _ -> LOCATE;
             case Located _ -> LOCATED;
-            case Rejoin _ -> REJOIN;
-            case RejoinReply _ -> REJOIN_REPLY;
-            case RejoinRange _ -> REJOIN_RANGE;
             case LocateKey _ -> LOCATE_KEY;
             case KeyLocated _ -> KEY_LOCATED;
             case MembershipUpdate _ -> MEMBERSHIP;

@@ -80,8 +80,8 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns whether a store votes under an acceptor's id (rule M5). With the members that a log was formed with, one of a later
-     * generation does too: it rejoined in the place of the former.
+     * Returns whether a store votes under an acceptor's id (rule M5). Earlier builds let an acceptor rejoin the members
+     * that formed the log under a storage id of a later generation, so such a store counts among those members too.
      */
     public boolean names(int acceptor, StorageId store) {
         StorageId member = storageIdOf(acceptor);
@@ -95,6 +95,17 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
             ids.add(storageIdOf(id));
         }
         return ids;
+    }
+
+    /** Returns where the datagrams of a node go; empty where each node goes by its own list, and for a node that is no member. */
+    public String addressOf(NodeId node) {
+        List<Member> role = switch (node.type()) {
+            case ACCEPTOR, REPLICA -> acceptors;
+            case PROPOSER -> proposers;
+            case LEARNER -> learners;
+            case CLIENT -> List.of();
+        };
+        return role.stream().filter(member -> member.id() == node.id()).map(Member::address).findAny().orElse("");
     }
 
     /** Returns the nodes of all members, each once. */

@@ -30,7 +30,14 @@ public record MembershipChange(
      * @param address {@code host:port} of its datagrams; empty where each node goes by its own list
      * @param http {@code host:port} of a learner's HTTP; empty as above
      */
-    public record Place(NodeId node, String address, String http) {}
+    public record Place(NodeId node, String address, String http) {
+
+        /** Returns the refusal of a change whose node has not answered from here so far. */
+        public RefusedException notHeard() {
+            return new RefusedException(node + " is not heard" + (address.isEmpty() ? "" : " at " + address)
+                    + ": is it started, in this cluster, with the same key?", true);
+        }
+    }
 
     /** Thrown where a change cannot be made; the message says why, for people. */
     public static final class RefusedException extends Exception {
@@ -67,7 +74,7 @@ public record MembershipChange(
     /**
      * Returns the members that come after some.
      *
-     * @param stores the store of an acceptor as it was heard lately; unknown for one that was not
+     * @param stores the newest store that is known of an acceptor, or unknown; of one that is put, the store that was heard lately
      */
     public Membership after(Membership present, IntFunction<StorageId> stores) throws RefusedException {
         List<Member> acceptors = new ArrayList<>(present.acceptors());
@@ -85,10 +92,7 @@ public record MembershipChange(
             if (place.node.type().hosts(RoleType.ACCEPTOR)) {
                 StorageId store = stores.apply(place.node.id());
                 if (!store.isKnown()) {
-                    throw new RefusedException(
-                            place.node + " is not heard" + (place.address.isEmpty() ? "" : " at " + place.address)
-                                    + ": is it started, in this cluster, with the same key?",
-                            true);
+                    throw place.notHeard();
                 }
                 changes = put(new Member(place.node.id(), store, place.address, ""), acceptors);
             }
@@ -127,15 +131,9 @@ public record MembershipChange(
         return next;
     }
 
-    /** The store that votes in the place of an acceptor: with the members that formed the log that may be one which rejoined. */
-    private static StorageId latest(Member acceptor, Membership present, IntFunction<StorageId> stores)
-            throws RefusedException {
+    /** Among the members that formed the log an earlier build may have put a later store in an acceptor's place. */
+    private static StorageId latest(Member acceptor, Membership present, IntFunction<StorageId> stores) {
         StorageId store = stores.apply(acceptor.id());
-        if (!store.isKnown()) {
-            throw new RefusedException("acceptor " + acceptor.id()
-                    + " is not heard, and may have another store than the log was formed with: start it, or remove it first",
-                    true);
-        }
         return present.names(acceptor.id(), store) ? store : acceptor.storageId();
     }
 

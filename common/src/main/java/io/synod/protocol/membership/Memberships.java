@@ -1,10 +1,12 @@
 package io.synod.protocol.membership;
 
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.Ids;
 import io.synod.protocol.LogId;
 import io.synod.protocol.Mixing;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.StorageId;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -79,6 +81,29 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
         Set<NodeId> nodes = new LinkedHashSet<>(proposers);
         nodes.addAll(previous.layout().proposerNodes());
         return List.copyOf(nodes);
+    }
+
+    /** The learners of these memberships, each id once and the present ones first: those that left serve peers still (rule M22). */
+    public List<Member> learners() {
+        List<Member> learners = new ArrayList<>(newest.learners());
+        if (previous != null) {
+            Ids present = newest.layout().learnerIds();
+            previous.learners().stream().filter(former -> !present.contains(former.id())).forEach(learners::add);
+        }
+        return learners;
+    }
+
+    /** Returns whether members have changed, and a node is not among the newest: it was removed, or is not added yet. */
+    public boolean leaveOut(NodeId node) {
+        return number() > 1 && !newest.nodes().contains(node);
+    }
+
+    /**
+     * Returns whether a node's configuration fits what the log took over from a former one. After the second change of
+     * members only the former log is known here, and no longer the instance.
+     */
+    public boolean continuesAs(Continuation configured) {
+        return continues.equals(configured.log()) && (number() > 2 || previousStart - 1 == configured.instance());
     }
 
     /** The number of the newest membership; 0 for a node that goes by its own configuration. */

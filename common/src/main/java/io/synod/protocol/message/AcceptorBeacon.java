@@ -40,9 +40,9 @@ public record AcceptorBeacon(
         FORMING,
         /** It votes. */
         VOTING,
-        /** It lost what it knew, was told to rejoin, and takes in what the leader proposes anew; it promises nothing yet. */
+        /** It lost what it knew and was told to rejoin. It votes when the leader has made its new store a member. */
         REJOINING,
-        /** It stays out: it lost what it knew (rule S10), belongs to another log than others do, or its store has failed. */
+        /** It stays out: it lost what it knew (rule S10), was removed, belongs to another log than others do, or its store has failed. */
         OUT
     }
 }

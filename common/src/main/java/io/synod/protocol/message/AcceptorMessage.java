@@ -10,9 +10,6 @@ public sealed interface AcceptorMessage extends Message
         Prepare,
         ReadQuestion,
         RegisterLearner,
-        Rejoin,
-        RejoinRange,
-        RejoinReply,
         Report,
         ResendRequest,
         TrimRequest {}

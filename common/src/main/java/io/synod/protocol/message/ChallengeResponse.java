@@ -1,8 +1,8 @@
 package io.synod.protocol.message;
 
 /**
- * The answer to an {@link Challenge}.
+ * The answer to a {@link Challenge}.
  *
- * @param token the token of the echo
+ * @param token the token of the challenge
  */
-public record ChallengeResponse(long token) implements NodeMessage {}
+public record ChallengeResponse(long token) implements NodeMessage, ProposerMessage {}

@@ -4,6 +4,7 @@ package io.synod.protocol.message;
 public sealed interface LearnerMessage extends Message
         permits Accepted,
         AcceptorBeacon,
+        Challenge,
         Heartbeat,
         LearnerRegistered,
         Locate,

@@ -1,6 +1,6 @@
 package io.synod.protocol.message;
 
-/** What nodes say to each other below the roles: no role sees it. A {@code switch} over it has no {@code default}. */
+/** What nodes say to each other below the roles: roles see only probes and their responses. A {@code switch} over it has no {@code default}. */
 public sealed interface NodeMessage extends Message
         permits Challenge,
         ChallengeResponse,

@@ -5,11 +5,13 @@ public sealed interface ProposerMessage extends Message
         permits AcceptRefused,
         Accepted,
         AcceptorBeacon,
+        ChallengeResponse,
         Forward,
         ForwardRefused,
         Heartbeat,
         Preempted,
         PromisePage,
+        Report,
         Repropose,
         Submit,
         Trimmed {}

@@ -5,7 +5,7 @@ import io.synod.protocol.StorageId;
 import java.util.List;
 
 /**
- * Configured learner to acceptors and to the other learners: what it holds. A report under a new storage id voids what
+ * Configured learner to acceptors, to the other learners and to a leader that probes it: what it holds. A report under a new storage id voids what
  * was reported under the old one.
  *
  * @param storageId the learner's storage id
@@ -15,7 +15,7 @@ import java.util.List;
  *     {@link io.synod.protocol.ProtocolLimits#HASHES_MAX}
  */
 public record Report(StorageId storageId, LogId logId, long held, List<PrefixHash> hashes)
-        implements AcceptorMessage, LearnerMessage {
+        implements AcceptorMessage, LearnerMessage, ProposerMessage {
     public Report {
         hashes = List.copyOf(hashes);
     }

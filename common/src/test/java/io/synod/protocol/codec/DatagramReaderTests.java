@@ -101,6 +101,15 @@ class DatagramReaderTests {
         assertThat(changed(42, 5)).isEqualTo(RejectReason.MESSAGE_LENGTH);
     }
 
+    /** An acceptor of an earlier build that once rejoined sends one beside each of its beacons. */
+    @Test
+    void theMessagesOfTheEarlierRejoinArePassedOver() {
+        for (int code = 29; code <= 31; code++) {
+            assertThat(changed(40, code)).isNull();
+            assertThat(reader.messages()).isEmpty();
+        }
+    }
+
     @Test
     void everyCutAndEveryFlippedBitIsNoticed() {
         ByteBuffer good = datagram(new Heartbeat(new LogId(0xAB), BALLOT, 12));

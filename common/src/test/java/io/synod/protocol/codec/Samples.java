@@ -42,9 +42,6 @@ import io.synod.protocol.message.PromisePage;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
-import io.synod.protocol.message.Rejoin;
-import io.synod.protocol.message.RejoinRange;
-import io.synod.protocol.message.RejoinReply;
 import io.synod.protocol.message.Report;
 import io.synod.protocol.message.Repropose;
 import io.synod.protocol.message.ResendRequest;
@@ -112,11 +109,6 @@ final class Samples {
             case ECHO_REPLY -> new ChallengeResponse(random.nextLong());
             case LOCATE -> new Locate(new LogId(random.nextLong() | 1), first(), sessionId(), number());
             case LOCATED -> new Located(first(), sessionId(), number(), random.nextInt(5) - 1);
-            case REJOIN -> new Rejoin(storageId());
-            case REJOIN_REPLY ->
-                    new RejoinReply(
-                            random.nextBoolean(), logId(), random.nextBoolean() ? ballot() : Ballot.NONE, storageIds());
-            case REJOIN_RANGE -> rejoinRange();
             case LOCATE_KEY ->
                     new LocateKey(new LogId(random.nextLong() | 1), first(), sessionId(), number(), digest());
             case KEY_LOCATED ->
@@ -164,11 +156,6 @@ final class Samples {
             storageIds.add(random.nextBoolean() ? storageId() : StorageId.UNKNOWN);
         }
         return storageIds;
-    }
-
-    private RejoinRange rejoinRange() {
-        long first = first();
-        return new RejoinRange(ballot(), first, random.nextBoolean() ? first - 1 : ProtocolLimits.INSTANCE_MAX);
     }
 
     private Accepted accepted() {

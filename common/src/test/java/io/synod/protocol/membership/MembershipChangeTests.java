@@ -53,13 +53,12 @@ class MembershipChangeTests {
     }
 
     @Test
-    void anAcceptorThatRejoinedStaysWithTheStoreThatItHasNow() throws RefusedException {
+    void anAcceptorThatAnEarlierBuildLetRejoinStaysWithTheStoreThatItHasNow() throws RefusedException {
         StorageId rejoined = new StorageId(2, 9);
         Membership next = change(List.of("learner-2=h:1")).after(PRESENT, id -> id == 1 ? rejoined : store(id));
         assertThat(next.storageIds()).containsExactly(store(0), rejoined, store(2));
-        assertThatThrownBy(
-                () -> change(List.of("learner-2=h:1")).after(PRESENT, id -> id == 1 ? StorageId.UNKNOWN : store(id)))
-                .hasMessageContaining("acceptor 1 is not heard");
+        assertThat(change(List.of("learner-2=h:1")).after(PRESENT, id -> id == 1 ? StorageId.UNKNOWN : store(id))
+                .storageIds()).containsExactly(store(0), store(1), store(2));
     }
 
     @Test

@@ -61,6 +61,7 @@ public final class DeliveredLog {
     /** Nothing before it is retained, whatever the store still has. */
     private volatile long floor;
     private volatile @Nullable String stopped;
+    private volatile @Nullable String noMember;
     private volatile @Nullable String paused;
     private volatile boolean suspect;
     private volatile @Nullable Continuation continuation;
@@ -160,6 +161,22 @@ public final class DeliveredLog {
     }
 
     /**
+     * Says that the learner is no member, so that readers are told what they are told of one that has stopped; or that it is
+     * one again.
+     *
+     * @param why in words, that it is none; null if it is one
+     */
+    public void noMember(@Nullable String why) {
+        noMember = why;
+        wakeOne();
+    }
+
+    /** Whether the learner belongs to the cluster, as far as it knows. */
+    public boolean isMember() {
+        return noMember == null;
+    }
+
+    /**
      * Says that nothing is delivered for now, or that deliveries go on.
      *
      * @param reason why nothing is delivered; null if they go on
@@ -221,7 +238,7 @@ public final class DeliveredLog {
 
     /** Why nothing more will be delivered; null as long as more may be. */
     public @Nullable String stopped() {
-        return stopped;
+        return stopped == null ? noMember : stopped;
     }
 
     /** Why nothing is delivered for now, though more will be; null while deliveries go on. */
@@ -352,7 +369,7 @@ public final class DeliveredLog {
     }
 
     private boolean isOver() {
-        return stopped != null || closing;
+        return stopped() != null || closing;
     }
 
     private void wakeOne() {

@@ -223,7 +223,7 @@ public class LearnerConfiguration {
         // A wrong address ends the start.
         var _ = description.learnerPeers(properties, List.of());
         return new CatchUpClient(learner, loop::getObject,
-                () -> description.learnerPeers(properties, node.getObject().memberships().newest().learners()), calls,
+                () -> description.learnerPeers(properties, node.getObject().memberships().learners()), calls,
                 checkpoints, peerSeals, peerMembership);
     }
 

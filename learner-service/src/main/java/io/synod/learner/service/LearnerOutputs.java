@@ -22,6 +22,7 @@ import io.synod.learner.storage.LearnerStore;
 import io.synod.role.Output;
 import io.synod.runtime.OutputSink;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -118,6 +119,7 @@ final class LearnerOutputs implements OutputSink {
                             changed.reason(),
                             changed.to());
             case LearnerNotice.GapRepaired gap -> repaired(gap);
+            case LearnerNotice.MembershipChanged changed -> onMembership(changed.whyNoMember());
             case LearnerNotice.PeerNeeded needed -> {
                 log.warn("Acceptors have trimmed instance {}, which is needed next: another learner must give it",
                         needed.next());
@@ -135,6 +137,16 @@ final class LearnerOutputs implements OutputSink {
                             forgotten.keysMax());
             case LearnerNotice.ReproposeAsked asked ->
                     log.info("No quorum shows instances {} to {}; proposers are asked", asked.first(), asked.last());
+        }
+    }
+
+    private void onMembership(@Nullable String whyNoMember) {
+        delivered.noMember(whyNoMember);
+        reads.refuse(whyNoMember);
+        if (whyNoMember == null) {
+            log.info("Is a member now");
+        } else {
+            log.warn("Readers are sent elsewhere: {}", whyNoMember);
         }
     }
 

@@ -7,6 +7,7 @@ import io.synod.observability.RoleProbe;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Shows the learner in the {@code paxos} endpoint and in health. */
 final class LearnerProbe implements RoleProbe<LearnerView> {
@@ -40,10 +41,21 @@ final class LearnerProbe implements RoleProbe<LearnerView> {
                             : speaking >= quorums.phase2()
                                     ? Condition.ok(known)
                                     : Condition.notOk(known + ", " + quorums.phase2() + " are needed");
-            case BELOW_TRIM, HASH_DIFFERS, TWO_VALUES, OTHER_LOG, STORE_FAILED ->
+            case NO_MEMBER, BELOW_TRIM, HASH_DIFFERS, TWO_VALUES, OTHER_LOG, STORE_FAILED ->
                     Condition
                             .notOk("delivers no more (" + view.state().name().toLowerCase(Locale.ROOT).replace('_', ' ')
                                     + "): " + view.detail());
         };
+    }
+
+    @Override
+    public @Nullable String absence(LearnerView view) {
+        return removal(view);
+    }
+
+    /** One that has nothing of the log waits to be added, for which it must be ready. */
+    @Override
+    public @Nullable String removal(LearnerView view) {
+        return view.state() == LearnerView.State.NO_MEMBER && view.delivered() > 0 ? view.detail() : null;
     }
 }

@@ -27,6 +27,9 @@ final class ReadPoints implements SmartLifecycle {
     private volatile LongConsumer latencyListener = _ -> {};
     /** Why no point will follow any more; null as long as some may. */
     private volatile @Nullable String over;
+    /** Why no point is given for now; null while points are. */
+    private volatile @Nullable String refused;
+
     private volatile boolean running;
 
     ReadPoints(Learner learner) {
@@ -60,7 +63,7 @@ final class ReadPoints implements SmartLifecycle {
         } catch (TimeoutException e) {
             // Answered with null.
         } catch (ExecutionException e) {
-            throw new LoopUnavailableException(String.valueOf(over), e);
+            throw new LoopUnavailableException(String.valueOf(over == null ? refused : over), e);
         } finally {
             if (point == null) {
                 unanswered.increment();
@@ -72,7 +75,7 @@ final class ReadPoints implements SmartLifecycle {
     private CompletableFuture<ReadPoint> ask() {
         CompletableFuture<ReadPoint> point =
                 waiting.computeIfAbsent(learner.askReadPoint(), _ -> new CompletableFuture<>());
-        if (over != null) {
+        if (over != null || refused != null) {
             fail();
         }
         return point;
@@ -90,6 +93,18 @@ final class ReadPoints implements SmartLifecycle {
     void end(String reason) {
         over = reason;
         fail();
+    }
+
+    /**
+     * Gives no point for now, or gives points again.
+     *
+     * @param reason why not; null to give them
+     */
+    void refuse(@Nullable String reason) {
+        refused = reason;
+        if (reason != null) {
+            fail();
+        }
     }
 
     private void fail() {

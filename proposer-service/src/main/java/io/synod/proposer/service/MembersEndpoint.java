@@ -8,6 +8,7 @@ import io.synod.proposer.Proposer;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.membership.Member;
+import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.MembershipChange;
 import io.synod.protocol.membership.MembershipChange.Place;
 import io.synod.protocol.membership.MembershipChange.RefusedException;
@@ -19,7 +20,6 @@ import io.synod.udp.PeerAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -123,7 +123,7 @@ public final class MembersEndpoint {
         }
     }
 
-    /** Proposes it, again and again while a node that is to be added has not been heard. */
+    /** Proposes it, again and again while a node that must be heard has not answered. */
     private Attempt attempt(MembershipChange change) throws InterruptedException {
         long endNanos = System.nanoTime() + HEAR_NANOS_MAX;
         List<NodeId> notMoved = loop.call((nowNanos, _) -> proposer.notMoved(change.put(), nowNanos), ANSWER_NANOS_MAX);
@@ -132,32 +132,26 @@ public final class MembersEndpoint {
                     + " runs where it is: stop it there, and start it at the new address first"));
         }
         while (true) {
+            boolean isLast = System.nanoTime() - endNanos > 0;
             Attempt attempt = loop.call((nowNanos, _) -> {
                 change.put().stream().filter(place -> !place.address().isEmpty())
                         .forEach(place -> node.expect(place.node(), place.address()));
                 try {
                     return new Attempt(proposer.change(change, Memberships.ALPHA, nowNanos), null);
                 } catch (RefusedException e) {
-                    if (!e.isPassing() || System.nanoTime() - endNanos > 0) {
-                        change.put().forEach(place -> node.expect(place.node(), addressOf(place.node(), nowNanos)));
+                    if (!e.isPassing() || isLast) {
+                        Membership present = proposer.members(nowNanos).members();
+                        change.put().forEach(place -> node.expect(place.node(), present.addressOf(place.node())));
+                        proposer.forgetProbes();
                     }
                     return new Attempt(0, e);
                 }
             }, ANSWER_NANOS_MAX);
-            if (attempt.refused() == null || !attempt.refused().isPassing() || System.nanoTime() - endNanos > 0) {
+            if (attempt.refused() == null || !attempt.refused().isPassing() || isLast) {
                 return attempt;
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
         }
-    }
-
-    /** Where a member is; empty where each node goes by its own list, and for nodes that are no members. */
-    private String addressOf(NodeId wanted, long nowNanos) {
-        var members = proposer.members(nowNanos).members();
-        return Stream.of(members.acceptors(), members.proposers(), members.learners()).flatMap(List::stream)
-                .filter(member -> member.id() == wanted.id() && !member.address().isEmpty()
-                        && members.nodes().contains(wanted))
-                .map(Member::address).findFirst().orElse("");
     }
 
     private static List<Place> places(@Nullable String text) {

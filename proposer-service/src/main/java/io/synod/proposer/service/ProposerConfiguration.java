@@ -76,7 +76,10 @@ public class ProposerConfiguration {
                 .withTiming(timing)
                 .withBatching(batching)
                 .withWindow(window)
-                .withQueue(queue);
+                .withQueue(queue)
+                // Where it only follows from paxos.quorum.trim, it shrinks with the learners as that does.
+                .withChanges(new ProposerSettings.Changes(Memberships.ALPHA,
+                        properties.quorum().trimMin() == null ? 1 : description.trimMin()));
     }
 
     private static int within(String name, long value, long min, long max) {

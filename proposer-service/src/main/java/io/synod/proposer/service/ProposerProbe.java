@@ -7,6 +7,7 @@ import io.synod.proposer.ProposerView;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.message.AcceptorBeacon.Status;
 import io.synod.protocol.message.LeaderHint;
+import org.jspecify.annotations.Nullable;
 
 /** Shows the proposer, and whether there is a leader that can decide. */
 final class ProposerProbe implements RoleProbe<ProposerView> {
@@ -38,6 +39,11 @@ final class ProposerProbe implements RoleProbe<ProposerView> {
                             + view.acceptors().size() + otherLog(voting(view, false)))
                     : Condition.ok("proposer " + view.leaderId() + " leads");
         };
+    }
+
+    @Override
+    public @Nullable String absence(ProposerView view) {
+        return view.member() ? null : "proposer " + view.id() + " is no member: it was removed, or is not added yet";
     }
 
     private static long voting(ProposerView view, boolean inItsLog) {

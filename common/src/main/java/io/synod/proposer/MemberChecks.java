@@ -1,0 +1,101 @@
+package io.synod.proposer;
+
+import io.synod.protocol.NodeId;
+import io.synod.protocol.membership.Membership;
+import io.synod.protocol.membership.MembershipChange;
+import io.synod.protocol.membership.MembershipChange.Place;
+import io.synod.protocol.membership.MembershipChange.RefusedException;
+import io.synod.protocol.message.Report;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Whether the nodes of a membership that is to be proposed are there, so that the cluster works with them (rules M9, M22). */
+final class MemberChecks {
+
+    private final NodeId self;
+    private final int learnersMin;
+    private final Probes probes;
+    private final Election election;
+    private final KnownPositions known;
+
+    MemberChecks(ProposerSettings settings, Probes probes, Election election, KnownPositions known) {
+        this.self = settings.layout().proposer(settings.id());
+        this.learnersMin = settings.changes().learnersMin();
+        this.probes = probes;
+        this.election = election;
+        this.known = known;
+    }
+
+    /** Returns why the members that a change makes of the present ones are not to be proposed now; null if they may be. */
+    @Nullable
+    RefusedException refusal(MembershipChange change, Membership present, Membership next, long nowNanos) {
+        // All are asked before any refusal is returned, so that one round of probes is enough.
+        List<@Nullable RefusedException> refusals = new ArrayList<>();
+        for (Place place : change.put()) {
+            if (!present.nodes().contains(place.node()) || moves(place.node(), present, next)) {
+                refusals.add(ofPlace(place, next, nowNanos));
+            }
+        }
+        refusals.add(ofProposers(next, nowNanos));
+        if (present.layout().learnerNodes().stream()
+                .anyMatch(learner -> !next.nodes().contains(learner) || moves(learner, present, next))) {
+            refusals.add(ofLearners(present, next, nowNanos));
+        }
+        return refusals.stream().filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    private static boolean moves(NodeId node, Membership present, Membership next) {
+        return !present.addressOf(node).equals(next.addressOf(node));
+    }
+
+    private @Nullable RefusedException ofPlace(Place place, Membership next, long nowNanos) {
+        NodeId node = place.node();
+        if (node.equals(self)) {
+            return new RefusedException(node + " leads, so it runs where it is: stop it there, and start it at the new"
+                    + " address first");
+        }
+        if (!probes.isAt(node, next.addressOf(node), nowNanos)) {
+            return place.notHeard();
+        }
+        Report report = probes.reportOf(node, next.addressOf(node), nowNanos);
+        return report != null && report.held() > 0 && report.logId().isKnown() && !isOfLog(report)
+                ? new RefusedException(node + " has the store of another log, " + report.logId()
+                        + ": start it on an empty directory")
+                : null;
+    }
+
+    private @Nullable RefusedException ofProposers(Membership next, long nowNanos) {
+        List<NodeId> proposers = next.layout().proposerNodes();
+        if (proposers.contains(self)
+                || proposers.stream().anyMatch(node -> probes.isAt(node, next.addressOf(node), nowNanos))) {
+            return null;
+        }
+        return new RefusedException("nobody would lead, since none of " + proposers
+                + " is heard: start one of them, or add another first", true);
+    }
+
+    private @Nullable RefusedException ofLearners(Membership present, Membership next, long nowNanos) {
+        int needed = Math.min(learnersMin, present.learners().size());
+        if (next.learners().size() < needed) {
+            return new RefusedException(needed + " learners must stay (paxos.quorum.trim-min): add another first");
+        }
+        long trimmed = known.trimmed();
+        int holding = 0;
+        for (NodeId learner : next.layout().learnerNodes()) {
+            Report report = probes.reportOf(learner, next.addressOf(learner), nowNanos);
+            boolean holds = report != null
+                    && (isOfLog(report) ? report.held() >= trimmed : trimmed == 0 && !report.logId().isKnown());
+            holding += holds ? 1 : 0;
+        }
+        return holding >= needed ? null
+                : new RefusedException("only learners have the log up to instance " + trimmed + ", and " + holding
+                        + " of those that stay say that they hold it, where " + needed
+                        + " must: start them, or add another learner and let it catch up first", true);
+    }
+
+    private boolean isOfLog(Report report) {
+        return report.logId().equals(election.logId());
+    }
+}
