@@ -3,34 +3,51 @@ package io.synod.simulation;
 import io.synod.acceptor.AcceptorRecovery;
 import io.synod.acceptor.AcceptorReplay;
 import io.synod.acceptor.AcceptorWrite;
+import io.synod.protocol.Quorums;
 import io.synod.protocol.StorageId;
 import io.synod.role.Write;
 import io.synod.simulation.check.ClusterChecker;
+import io.synod.simulation.check.DecidedMembers;
 import io.synod.simulation.world.FaultCounters;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What is durable at each acceptor, and which acceptors have forgotten what they knew. One has not any more when it rejoined, or took part
- * in forming the log with its new store.
- */
+/** What is durable at each acceptor, and which members have forgotten what they knew. */
 final class AcceptorStores {
 
     private final ClusterChecker checker;
     private final FaultCounters faults;
+    private final int first;
     private final int forgetfulMax;
     private final @Nullable AcceptorReplay[] stores;
-    private final boolean[] forgotten;
-    private boolean anyForgot;
 
-    /** @param forgetfulMax how many acceptors may have forgotten what they knew at a time */
-    AcceptorStores(ClusterChecker checker, FaultCounters faults, int acceptors, int forgetfulMax) {
+    /** By acceptor: the id of its store; unknown where it has none, or a commit has failed. */
+    private final StorageId[] usable;
+
+    /** The acceptors whose stores were told to rejoin, and are no members yet. */
+    private final BitSet rejoining = new BitSet();
+
+    /** Those of the acceptors that form the log which ever forgot what they knew. */
+    private final BitSet forgot = new BitSet();
+
+    /**
+     * @param first how many acceptors form the log
+     * @param spares how many there are beside them
+     * @param forgetfulMax how many members may have forgotten what they knew at a time; with fewer than {@code first} a
+     *     quorum is always left
+     */
+    AcceptorStores(ClusterChecker checker, FaultCounters faults, int first, int spares, int forgetfulMax) {
         this.checker = checker;
         this.faults = faults;
+        this.first = first;
         this.forgetfulMax = forgetfulMax;
-        this.stores = new AcceptorReplay[acceptors];
-        this.forgotten = new boolean[acceptors];
+        this.stores = new AcceptorReplay[first + spares];
+        this.usable = new StorageId[first + spares];
+        Arrays.fill(usable, StorageId.UNKNOWN);
     }
 
     /** Returns what an acceptor starts with; {@code fresh} is the storage id of a new store if it has none. */
@@ -39,6 +56,8 @@ final class AcceptorStores {
         if (store == null) {
             store = new AcceptorReplay(fresh);
             stores[acceptor] = store;
+            usable[acceptor] = fresh;
+            rejoining.clear(acceptor);
             checker.storeCreated(acceptor, fresh);
         }
         return store.recoveryToReadBack();
@@ -55,12 +74,9 @@ final class AcceptorStores {
             if (write instanceof AcceptorWrite acceptorWrite) {
                 store.apply(acceptorWrite);
             }
-            if (write instanceof AcceptorWrite.LogFormed) {
-                // If it lost a store before, nobody remembers that one: no log was formed with it.
-                forgotten[acceptor] = false;
-            }
-            if (write instanceof AcceptorWrite.Rejoined) {
-                forgotten[acceptor] = false;
+            if (write instanceof AcceptorWrite.ToldToRejoin) {
+                rejoining.set(acceptor);
+            } else if (write instanceof AcceptorWrite.LogFormed && rejoining.get(acceptor)) {
                 faults.rejoined++;
             }
         }
@@ -81,40 +97,70 @@ final class AcceptorStores {
         }
     }
 
-    /** An acceptor that was removed and is down gets an empty store. */
-    void empty(int acceptor) {
-        stores[acceptor] = null;
-    }
-
     /** All acceptors, which are down, get empty stores to form another log. */
     void emptyAll() {
         Arrays.fill(stores, null);
-        Arrays.fill(forgotten, false);
-        anyForgot = false;
+        Arrays.fill(usable, StorageId.UNKNOWN);
+        forgot.clear();
     }
 
     private void forget(int acceptor) {
-        forgotten[acceptor] = true;
-        anyForgot = true;
+        usable[acceptor] = StorageId.UNKNOWN;
+        forgot.set(acceptor, acceptor < first);
     }
 
-    /** Whether an acceptor has forgotten what it knew, and must rejoin. */
-    boolean hasForgotten(int acceptor) {
-        return forgotten[acceptor];
+    private DecidedMembers members() {
+        return checker.log().decided().members();
     }
 
-    /** Whether any acceptor ever forgot what it knew. */
-    boolean hasAnyForgotten() {
-        return anyForgot;
+    /** Returns an instance of each membership that the cluster needs: the newest, and the one before until that is trimmed. */
+    long[] neededMemberships() {
+        long start = members().newestStart();
+        boolean isTrimmed = IntStream.range(0, stores.length)
+                .anyMatch(acceptor -> isIntact(acceptor, start) && checker.trimPoint(acceptor) >= start - 1);
+        return start == 1 || isTrimmed ? new long[] {start} : new long[] {start - 1, start};
     }
 
-    /** Whether an acceptor may forget now. At least one never does: with none left, nobody can tell a new log from the old. */
+    /** Returns whether an acceptor has the store with which it decides an instance, or will form the log with the one it has. */
+    boolean isIntact(int acceptor, long instance) {
+        // One that could not join the log before another forgot may never learn that all have noted it.
+        return members().votes(acceptor, usable[acceptor], instance)
+                || (members().at(instance) == null && acceptor < first && forgot.isEmpty());
+    }
+
+    /** Returns how many more of the acceptors that decide an instance are intact than a quorum needs; negative if too few are. */
+    int spare(long instance, IntPredicate gone) {
+        Quorums quorums = members().quorumsAt(instance);
+        return intact(instance, gone) - Math.max(quorums.phase1(), quorums.phase2());
+    }
+
+    private int intact(long instance, IntPredicate gone) {
+        return (int) IntStream.range(0, stores.length)
+                .filter(acceptor -> isIntact(acceptor, instance) && !gone.test(acceptor)).count();
+    }
+
+    /** Whether an acceptor may forget now. At least one member never does: with none left, nobody can tell a new log from the old. */
     boolean mayForget(int acceptor) {
-        int others = 0;
-        for (int id = 0; id < forgotten.length; id++) {
-            others += forgotten[id] && id != acceptor ? 1 : 0;
+        boolean mayHalt = forgetfulMax >= first;
+        for (long instance : neededMemberships()) {
+            int intact = intact(instance, _ -> false);
+            boolean isNeeded = mayHalt ? voting(instance) <= 1
+                    : !checker.isFormed() || spare(instance, _ -> false) <= 0
+                            || members().quorumsAt(instance).acceptors() - intact >= forgetfulMax;
+            if (isNeeded && hasVotingStore(acceptor, instance)) {
+                return false;
+            }
         }
-        boolean early = !checker.isFormed() && forgetfulMax < forgotten.length;
-        return forgotten[acceptor] || (!early && others < Math.min(forgetfulMax, forgotten.length - 1));
+        return true;
+    }
+
+    private long voting(long instance) {
+        return IntStream.range(0, stores.length).filter(acceptor -> hasVotingStore(acceptor, instance)).count();
+    }
+
+    /** One that may still form the log with its store counts too. */
+    private boolean hasVotingStore(int acceptor, long instance) {
+        return isIntact(acceptor, instance)
+                || (members().at(instance) == null && acceptor < first && !forgot.get(acceptor));
     }
 }

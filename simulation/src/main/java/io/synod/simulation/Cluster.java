@@ -21,6 +21,7 @@ import io.synod.protocol.membership.MembershipChange;
 import io.synod.role.Output;
 import io.synod.role.Role;
 import io.synod.role.Write;
+import io.synod.runtime.IncompatibleNodeException;
 import io.synod.runtime.NodeSettings;
 import io.synod.simulation.check.Checks;
 import io.synod.simulation.check.ClusterChecker;
@@ -48,7 +49,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The hosts of a run with the roles on them: starts them, takes them down, and joins them by the network. */
-final class Cluster implements Nemesis.Victim, HostObserver, Host.Environment {
+final class Cluster implements MembersOperator.Machines, HostObserver, Host.Environment {
 
     private static final long SECOND = 1_000_000_000L;
     private static final long CLOCK_ORIGIN_NANOS_MAX = 1L << 60;
@@ -73,6 +74,8 @@ final class Cluster implements Nemesis.Victim, HostObserver, Host.Environment {
     private final AcceptorStores acceptorStores;
     private final Operator operator;
     private final MembersOperator members;
+    private final Mistakes mistakes;
+    private final Upgrade upgrade;
     private final Recoveries recoveries;
     private final Excluder excluder;
     private final Readers readers;
@@ -104,15 +107,14 @@ final class Cluster implements Nemesis.Victim, HostObserver, Host.Environment {
         this.roleFactory = new RoleFactory(options, roles);
         int learners = layout.learners() + options.members().spareLearners();
         this.checker = new ClusterChecker(layout, settings.quorums(), options.members().spares(), learners,
-                settings.excludeNanos() > 0 || options.members().changeNanosMean() > 0 ? 1 : settings.trimMin(),
-                checks);
+                settings.trimMin(), checks);
         SeededRandom learnerRandom = random.fork("learner-stores");
         this.learnerStores = new LearnerStores(events, learnerRandom, checker, learners,
                 settings.learnerMemory(), options.learnerFaults().wrongShare(), faults,
                 made -> new VirtualDisk(events, options.disk(), learnerRandom.fork("disk " + made), faults, false),
                 this::runningLearner);
         this.acceptorStores =
-                new AcceptorStores(checker, faults, layout.acceptors() + options.members().spares(),
+                new AcceptorStores(checker, faults, layout.acceptors(), options.members().spares(),
                         options.faults().forgetfulMax());
         for (NodeType type : NodeType.values()) {
             for (int id = 0; id < hostsOf(type); id++) {
@@ -131,16 +133,18 @@ final class Cluster implements Nemesis.Victim, HostObserver, Host.Environment {
         this.bounds = new BoundsCheck(roleFactory, checks, hosts.size());
         this.operator = new Operator(
                 events, random.fork("operator"), options.faults().rejoinNanosMean(), hostedRoles, this);
-        this.excluder = new Excluder(events, random.fork("excluder"), settings, hostedRoles, this);
+        this.excluder = new Excluder(events, random.fork("excluder"), settings, hostedRoles, this, checker);
         this.readers = new Readers(events, random.fork("readers"), options.load().readNanosMean(), learners,
                 hosts, hostedRoles, checker.log().decided(), checks);
         this.liveness =
                 new LivenessCheck(settings, checker, users, readers, hostedRoles, acceptorStores, learnerStores,
-                        operator.isActive(), this::isGone, options.members().changeNanosMean() > 0);
-        this.members = new MembersOperator(events, random.fork("members"), options.members(), hosts, hostedRoles,
-                this::empty, this::loseStore, faults, trace);
+                        operator.isActive(), this::isGone);
+        this.mistakes = new Mistakes(events, random.fork("mistakes"), options.members().mistakeShare(), this, faults);
+        this.members = new MembersOperator(events, random.fork("members"), options.members(), this, hostedRoles,
+                mistakes, faults, trace);
+        this.upgrade = new Upgrade(events, random.fork("upgrade"), options.members(), this, members, mistakes, faults);
         this.recoveries = new Recoveries(events, random.fork("recoveries"), options.members().recoveryNanosMean(), this,
-                hostedRoles, layout, checker, learnerStores, this::continueAfter);
+                hostedRoles, layout, checker, learnerStores, this::continueAfter, faults);
     }
 
     /** How many hosts of a type there are, members or not. */
@@ -189,6 +193,7 @@ final class Cluster implements Nemesis.Victim, HostObserver, Host.Environment {
         storeNemesis.start();
         operator.start();
         members.start();
+        upgrade.start();
         recoveries.start();
         excluder.start();
         readers.start();
@@ -223,7 +228,8 @@ final class Cluster implements Nemesis.Victim, HostObserver, Host.Environment {
                 .withBounds(roleFactory.bounds())
                 .withQuorums(roleFactory.quorumsOf(host.type(), host.id()))
                 .withKeys(keys == null ? null : keys.start(host))
-                .withContinuation(roleFactory.continuation())
+                .withContinuation(continuationOf(host))
+                .withLevels(upgrade.levelsOf(host))
                 .withHeapBuffers();
         NodeId name = nodeSettings.nodeId();
         hostsByName.put(name, host.index());
@@ -235,6 +241,11 @@ final class Cluster implements Nemesis.Victim, HostObserver, Host.Environment {
         }
         trace.record(host + " starts life " + start);
         host.start(roleFactory.node(nodeSettings, watched, host, own.fork("node")));
+    }
+
+    private @Nullable Continuation continuationOf(Host host) {
+        return host.type() == NodeType.CLIENT ? roleFactory.continuation()
+                : roleFactory.continuationOf(NodeId.of(host.type(), host.id()));
     }
 
     private HostedRoles newRoles(Host host, long incarnation, SeededRandom own) {
@@ -252,7 +263,8 @@ final class Cluster implements Nemesis.Victim, HostObserver, Host.Environment {
                 ? acceptorStores.start(host.id(), fresh)
                 : AcceptorRecovery.empty(fresh);
         LearnerRecovery learner = host.type().hosts(RoleType.LEARNER)
-                ? learnerStores.start(host.id(), new StorageId(1, own.nextLong()))
+                ? learnerStores.start(host.id(), new StorageId(1, own.nextLong()),
+                        !Objects.equals(continuationOf(host), roleFactory.continuation()))
                 : LearnerRecovery.empty(StorageId.UNKNOWN);
         return roleFactory.configured(host.type(), host.id(), incarnation, acceptor, learner, own);
     }
@@ -299,47 +311,34 @@ final class Cluster implements Nemesis.Victim, HostObserver, Host.Environment {
         afterDown(host, false, downNanos);
     }
 
-    /** Starts a node that is a member no more anew on an empty store. */
-    void empty(Host host) {
+    @Override
+    public void empty(Host host, long before) {
         if (host.isUp()) {
             trace.record(host + " is emptied");
-            if (isLearner(host)) {
-                checker.learnerLeft(host.id());
+            if (isLearner(host) && checker.delivered(host.id()) > 0) {
+                checker.learnerLeft(host.id(), before);
             }
-            startAnew(host);
+            host.stop();
+            afterDown(host, true, 0);
         }
-    }
-
-    /** A member loses all that it stored, and is started anew, to take its own place again. */
-    void loseStore(Host host) {
-        if (host.isUp()) {
-            trace.record(host + " loses its store");
-            faults.forgotten++;
-            startAnew(host);
-        }
-    }
-
-    private void startAnew(Host host) {
-        host.stop();
-        if (isLearner(host)) {
-            learnerStores.wipe(host.id());
-        }
-        if (host.type().hosts(RoleType.ACCEPTOR)) {
-            acceptorStores.empty(host.id());
-        }
-        Membership newest = checker.log().decided().members().newest();
-        roleFactory.startsAnew(host.type(), host.id(), newest == null ? layout : newest.layout());
-        boot(host);
     }
 
     private void afterDown(Host host, boolean wipe, long downNanos) {
         if (host.type().hosts(RoleType.ACCEPTOR) && (wipe || host.disk().isMemory() || host.hasCommitFailed())) {
             acceptorStores.wipe(host.id());
+            configureAnew(host);
         }
         if (wipe && isLearner(host)) {
             learnerStores.wipe(host.id());
+            configureAnew(host);
         }
         events.after(downNanos, () -> boot(host));
+    }
+
+    /** A host that lost its store is set up with the present members. Empty acceptors with a former list would form a log of their own. */
+    private void configureAnew(Host host) {
+        Membership newest = checker.log().decided().members().newest();
+        roleFactory.startsAnew(host.type(), host.id(), newest == null ? layout : newest.layout());
     }
 
     /** Whether the host of a learner went down for good. */
@@ -357,6 +356,11 @@ final class Cluster implements Nemesis.Victim, HostObserver, Host.Environment {
         checker.continueAfter(last);
         roleFactory.continueWith(former);
         members.startAnew();
+        mistakes.correctAll();
+        Host wrong = mistakes.errs() ? mistakes.pick(host -> host.type() != NodeType.CLIENT) : null;
+        if (wrong != null) {
+            mistakes.made(wrong, roleFactory.misconfigure(NodeId.of(wrong.type(), wrong.id())));
+        }
     }
 
     /** The learner of an id that runs now; null if it is down. */
@@ -393,6 +397,8 @@ final class Cluster implements Nemesis.Victim, HostObserver, Host.Environment {
         storeNemesis.rest();
         excluder.rest();
         members.rest();
+        upgrade.rest();
+        mistakes.rest();
         recoveries.rest();
         network.heal();
         learnerStores.heal();
@@ -437,16 +443,15 @@ final class Cluster implements Nemesis.Victim, HostObserver, Host.Environment {
     }
 
     /** Asks the proposer that leads to change the members, so many instances after the one in which that is decided. */
-    void change(MembershipChange change, int distance) {
+    void change(MembershipChange change, int distance, ChangeRequest.Listener listener) {
         Host leader = leader();
-        Proposer proposer = hostedRoles.get(leader.index()).proposer();
-        leader.execute((nowNanos, _) -> {
-            try {
-                Objects.requireNonNull(proposer).change(change, distance, nowNanos);
-            } catch (MembershipChange.RefusedException e) {
-                throw new IllegalStateException(e);
-            }
-        });
+        new ChangeRequest(events, leader, Objects.requireNonNull(hostedRoles.get(leader.index()).proposer()), change,
+                distance, listener).ask();
+    }
+
+    /** The roles that run on a host. */
+    HostedRoles rolesOf(Host host) {
+        return hostedRoles.get(host.index());
     }
 
     /** Who belongs to the cluster, as the leader says. */
@@ -587,7 +592,7 @@ final class Cluster implements Nemesis.Victim, HostObserver, Host.Environment {
         if (failure instanceof Failure found) {
             throw found;
         }
-        if (failure != null) {
+        if (failure != null && !(failure instanceof IncompatibleNodeException && mistakes.excuses(host))) {
             throw Failure.crash(host.toString(), failure);
         }
         bounds.roundEnded(host);

@@ -2,6 +2,7 @@ package io.synod.simulation;
 
 import io.synod.learner.Learner;
 import io.synod.protocol.NodeType;
+import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.option.ClusterOptions;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.EventQueue;
@@ -25,11 +26,13 @@ final class Excluder {
     private final ClusterOptions settings;
     private final List<HostedRoles> hostedRoles;
     private final Nemesis.Victim victim;
+    private final ClusterChecker checker;
     private boolean resting;
 
     /** @param hostedRoles the roles on each host, by its index */
     Excluder(EventQueue events, SeededRandom random, ClusterOptions settings, List<HostedRoles> hostedRoles,
-            Nemesis.Victim victim) {
+            Nemesis.Victim victim, ClusterChecker checker) {
+        this.checker = checker;
         this.events = events;
         this.random = random;
         this.settings = settings;
@@ -60,6 +63,7 @@ final class Excluder {
         Host trimmer = hostOf(0);
         Learner learner = trimmer == null ? null : hostedRoles.get(trimmer.index()).learner();
         if (trimmer != null && learner != null) {
+            checker.learnerExcluded(gone);
             trimmer.execute((nowNanos, effects) -> learner.requestTrim(0,
                     Math.max(1, learner.delivered() - settings.trimSlack()), List.of(gone), nowNanos, effects));
         }

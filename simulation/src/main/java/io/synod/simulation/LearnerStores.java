@@ -164,14 +164,18 @@ final class LearnerStores {
         this.lent = new Store[learners];
     }
 
-    /** Returns what a learner starts with. A store that refuses the start is replaced by an empty one. */
-    LearnerRecovery start(int learner, StorageId fresh) {
+    /**
+     * Returns what a learner starts with. A store that refuses the start is replaced by an empty one.
+     *
+     * @param misconfigured whether it is told to take over something else than the log does, so that it must deliver nothing
+     */
+    LearnerRecovery start(int learner, StorageId fresh, boolean misconfigured) {
         Store store = stores[learner];
         if (memory || store == null || !store.starts()) {
             store = new Store(fresh, disks.apply(made++));
             stores[learner] = store;
         }
-        if (lent[learner] != null || checker.isLost(store.logId)) {
+        if (misconfigured || lent[learner] != null || checker.isLost(store.logId)) {
             checker.learnerStartedElsewhere(learner, store.through);
             return store.recovery(fresh);
         }
@@ -412,6 +416,17 @@ final class LearnerStores {
     long held(int learner) {
         Store store = stores[learner];
         return store == null ? 0 : store.through;
+    }
+
+    /** All learners but one, which are down, lose their stores. Returns an instance at which a backup of that one may end. */
+    long keepOnlyBackupOf(int learner) {
+        for (int other = 0; other < stores.length; other++) {
+            if (other != learner) {
+                wipe(other);
+            }
+        }
+        Store store = Objects.requireNonNull(stores[learner]);
+        return random.between(store.snapshot == null ? 1 : store.snapshot.instance(), store.through);
     }
 
     /** Another log continues after an instance: learners, which are down, keep what they have up to there. */

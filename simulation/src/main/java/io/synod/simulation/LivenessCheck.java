@@ -1,11 +1,16 @@
 package io.synod.simulation;
 
 import io.synod.acceptor.AcceptorView;
+import io.synod.learner.Learner;
+import io.synod.learner.LearnerView;
+import io.synod.proposer.MembersView;
 import io.synod.protocol.Ids;
+import io.synod.protocol.membership.Member;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.check.Failure;
 import io.synod.simulation.option.ClusterOptions;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -23,12 +28,10 @@ final class LivenessCheck {
     private final LearnerStores learnerStores;
     private final boolean rejoins;
     private final IntPredicate gone;
-    private final boolean changes;
 
     /**
      * @param rejoins whether an operator tells acceptors to rejoin
      * @param gone whether the host of a learner went down for good
-     * @param changes whether acceptors are added and removed; none of the members loses its store then
      */
     LivenessCheck(
             ClusterOptions settings,
@@ -39,9 +42,7 @@ final class LivenessCheck {
             AcceptorStores acceptorStores,
             LearnerStores learnerStores,
             boolean rejoins,
-            IntPredicate gone,
-            boolean changes) {
-        this.changes = changes;
+            IntPredicate gone) {
         this.settings = settings;
         this.checker = checker;
         this.users = users;
@@ -53,16 +54,11 @@ final class LivenessCheck {
         this.gone = gone;
     }
 
-    /** Whether enough acceptors vote, or can still do so, and have room. */
+    /** Whether enough acceptors of the memberships that are needed vote, or can still do so, and have room. */
     boolean isProgressDemanded() {
-        int voters = 0;
-        for (int id = 0; id < settings.layout().acceptors(); id++) {
-            // One that could not join the log before another forgot may never learn that all have noted it.
-            boolean votes = checker.isFormed(id) || !acceptorStores.hasAnyForgotten();
-            voters += votes && !(settings.layout().replicas() && gone.test(id)) ? 1 : 0;
-        }
-        int quorum = Math.max(settings.quorums().phase1(), settings.quorums().phase2());
-        return (changes || voters >= quorum) && (canTrim() || !isFull());
+        IntPredicate goneAcceptor = id -> settings.layout().replicas() && gone.test(id);
+        return Arrays.stream(acceptorStores.neededMemberships())
+                .allMatch(instance -> acceptorStores.spare(instance, goneAcceptor) >= 0) && (canTrim() || !isFull());
     }
 
     /** The ids of the learners that belong to the cluster. */
@@ -143,22 +139,52 @@ final class LivenessCheck {
                 return "learner " + id + " has delivered " + checker.delivered(id) + " of " + watermark;
             }
         }
-        return leaders() == 1 ? acceptorOut() : leaders() + " proposers lead";
+        if (leaders() != 1) {
+            return leaders() + " proposers lead";
+        }
+        String change = openChange();
+        return change == null ? unaware() : change;
     }
 
-    /** An acceptor that was told to rejoin must come in, if enough others vote. */
-    private @Nullable String acceptorOut() {
-        int acceptors = settings.layout().acceptors();
-        int phase1 = settings.quorums().phase1();
-        int voters = 0;
-        for (int id = 0; id < acceptors; id++) {
-            voters += checker.isFormed(id) ? 1 : 0;
+    /** The last change of members must become complete, and those that were told to rejoin must come in, if learners hold the log. */
+    private @Nullable String openChange() {
+        long delivering = Arrays.stream(learners()).filter(id -> !gone.test(id) && !checker.isStopped(id)).count();
+        if (delivering < Math.max(1, settings.trimMin()) || Arrays.stream(learners()).anyMatch(this::isLost)) {
+            return null;
         }
-        boolean possible = rejoins && phase1 > 1 && phase1 < acceptors
-                && voters >= Math.max(acceptors - phase1 + 1, (acceptors + 1) / 2);
-        for (int id = 0; id < acceptors && possible; id++) {
-            if (acceptorStores.hasForgotten(id)) {
-                return "acceptor " + id + " has not rejoined";
+        for (HostedRoles roles : hostedRoles) {
+            if (roles.proposer() != null && roles.proposer().view(0).isLeader()) {
+                return openChange(roles.proposer().members(0));
+            }
+        }
+        return null;
+    }
+
+    private @Nullable String openChange(MembersView view) {
+        if (view.waitsFor() != null) {
+            return "a change of members is not complete: " + view.waitsFor();
+        }
+        for (Member acceptor : view.members().acceptors()) {
+            if (rejoins && !acceptorStores.isIntact(acceptor.id(), view.start())) {
+                return "acceptor " + acceptor.id() + " has not rejoined";
+            }
+        }
+        return null;
+    }
+
+    /** A learner that was removed must know so, if it knows an acceptor that is a member (rule M24). */
+    private @Nullable String unaware() {
+        long start = checker.log().decided().members().newestStart();
+        for (HostedRoles roles : hostedRoles) {
+            Learner learner = roles.learner();
+            if (learner == null || start == 1 || checker.memberLearners().contains(learner.id())
+                    || checker.isStopped(learner.id())) {
+                continue;
+            }
+            LearnerView view = learner.view(0);
+            if (view.state() != LearnerView.State.NO_MEMBER
+                    && view.acceptors().stream().anyMatch(known -> acceptorStores.isIntact(known.id(), start))) {
+                return "learner " + learner.id() + " does not know that it is no member";
             }
         }
         return null;
@@ -185,7 +211,7 @@ final class LivenessCheck {
     }
 
     /**
-     * An acceptor votes if it took part in forming the log with the store that it has; otherwise it stays out and gives the
+     * An acceptor votes if it came into the log with the store that it has, and was not removed; otherwise it stays out and gives the
      * reason. One whose commit failed may not know it yet: its node holds back what it sends, which is checked there.
      */
     void checkEnd() {
@@ -194,7 +220,9 @@ final class LivenessCheck {
                     && !checker.hasCommitFailed(roles.acceptor().view(0).id())) {
                 AcceptorView view = roles.acceptor().view(0);
                 boolean votes = view.status() == AcceptorBeacon.Status.VOTING;
-                if (votes != checker.isFormed(view.id()) || view.reason().isBlank()) {
+                boolean isRemoved = view.removed() != null && !acceptorStores.isIntact(view.id(),
+                        checker.log().decided().members().newestStart());
+                if ((votes != checker.isFormed(view.id()) && !(isRemoved && !votes)) || view.reason().isBlank()) {
                     throw Failure.safety("S10", "acceptor %d is %s: %s", view.id(), view.status(), view.reason());
                 }
             }

@@ -8,17 +8,20 @@ import io.synod.protocol.membership.Membership;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.EventQueue;
+import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Host;
 import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
  * Stops the cluster at random moments, and begins another log from what the learners have, as {@code synod recover} does where too many
- * acceptors are lost. Some clients run on, and are told by the others.
+ * acceptors are lost. Some clients run on, and are told by the others. Sometimes the log continues from one learner's backup
+ * instead, which ends earlier.
  */
 final class Recoveries {
 
     private static final long DOWN_NANOS_MAX = 3_000_000_000L;
+    private static final double FROM_BACKUP = 0.3;
 
     private final EventQueue events;
     private final SeededRandom random;
@@ -29,6 +32,7 @@ final class Recoveries {
     private final ClusterChecker checker;
     private final LearnerStores learnerStores;
     private final LongConsumer continueAfter;
+    private final FaultCounters counts;
     private boolean resting;
 
     /**
@@ -39,7 +43,8 @@ final class Recoveries {
      */
     Recoveries(EventQueue events, SeededRandom random, long nanosMean, Nemesis.Victim victim,
             List<HostedRoles> hostedRoles, ClusterLayout first, ClusterChecker checker, LearnerStores learnerStores,
-            LongConsumer continueAfter) {
+            LongConsumer continueAfter, FaultCounters counts) {
+        this.counts = counts;
         this.events = events;
         this.random = random;
         this.nanosMean = nanosMean;
@@ -75,12 +80,15 @@ final class Recoveries {
         if (!checker.isFormed() || !learnerStores.areAllWell() || held(learners) == 0) {
             return;
         }
+        Host backedUp = learners.get(random.between(0, learners.size() - 1));
+        boolean restores = random.chance(FROM_BACKUP) && learnerStores.held(backedUp.id()) > 0;
         for (Host host : victim.hosts()) {
-            if (host.isUp() && !(findsTheNext(host) && random.nextBoolean())) {
+            if (host.isUp() && (restores || !findsTheNext(host) || random.nextBoolean())) {
                 victim.stop(host, random.between(1, DOWN_NANOS_MAX));
             }
         }
-        continueAfter.accept(held(learners));
+        counts.restores += restores ? 1 : 0;
+        continueAfter.accept(restores ? learnerStores.keepOnlyBackupOf(backedUp.id()) : held(learners));
     }
 
     private long held(List<Host> learners) {

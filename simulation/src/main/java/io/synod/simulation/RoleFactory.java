@@ -23,6 +23,7 @@ import io.synod.simulation.world.Host;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the roles of each host, configured by the options of the run. */
@@ -57,6 +58,7 @@ final class RoleFactory {
     private final Roles roles;
     private final Map<NodeId, ClusterLayout> startedAnew = new HashMap<>();
     private @Nullable Continuation continuation;
+    private final Map<NodeId, Continuation> misconfigured = new HashMap<>();
 
     RoleFactory(Options options, Roles roles) {
         this.options = options;
@@ -74,6 +76,19 @@ final class RoleFactory {
     void continueWith(Continuation former) {
         continuation = former;
         startedAnew.clear();
+    }
+
+    /** From its next start on a node is configured to take over more than the others do. Returns what corrects that. */
+    Runnable misconfigure(NodeId node) {
+        Continuation right = Objects.requireNonNull(continuation);
+        misconfigured.put(node, new Continuation(right.log(), right.instance() + 1, right.earlier()));
+        return () -> misconfigured.remove(node);
+    }
+
+    /** What a node is configured to take over; null for nothing. */
+    @Nullable
+    Continuation continuationOf(NodeId node) {
+        return misconfigured.containsKey(node) ? misconfigured.get(node) : continuation;
     }
 
     /** The bounds of a node. */
@@ -199,7 +214,9 @@ final class RoleFactory {
                         cluster.tight()
                                 ? new ProposerSettings.Queue(PROPOSER_QUEUE_TIGHT_MAX, 2 * cluster.valueBytesMax(), 4)
                                 : settings.queue())
-                .withWindow(settings.window().withInstancesMax(cluster.inFlightMax()));
+                .withWindow(settings.window().withInstancesMax(cluster.inFlightMax()))
+                .withChanges(new ProposerSettings.Changes(
+                        Math.max(options.members().distance(), cluster.inFlightMax()), cluster.trimMin()));
     }
 
     private LearnerSettings learner(int id) {

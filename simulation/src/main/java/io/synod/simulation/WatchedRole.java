@@ -3,6 +3,9 @@ package io.synod.simulation;
 import io.synod.acceptor.Acceptor;
 import io.synod.acceptor.AcceptorWrite;
 import io.synod.learner.Delivered;
+import io.synod.learner.Learner;
+import io.synod.learner.LearnerStopped;
+import io.synod.learner.ReadPoint;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
@@ -10,12 +13,15 @@ import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accept;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.PromisePage;
+import io.synod.protocol.message.ReadAnswer;
+import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.Report;
 import io.synod.role.Effects;
 import io.synod.role.Role;
 import io.synod.role.Sender;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.check.ProposalCheck;
+import io.synod.simulation.check.ReadCheck;
 import io.synod.simulation.check.TrimCheck;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +36,7 @@ final class WatchedRole implements Role {
     private final ClusterChecker checker;
     private final @Nullable TrimCheck trims;
     private final ProposalCheck proposals;
+    private final ReadCheck reads;
 
     /** @param trims what an acceptor goes by when it trims */
     WatchedRole(Role role, NodeId self, TrimCheck.Limits trims, ClusterChecker checker) {
@@ -37,6 +44,7 @@ final class WatchedRole implements Role {
         this.self = self;
         this.checker = checker;
         this.proposals = checker.newProposalCheck(self);
+        this.reads = new ReadCheck(self);
         this.trims = role.type() == RoleType.ACCEPTOR ? new TrimCheck(self, trims) : null;
     }
 
@@ -58,6 +66,7 @@ final class WatchedRole implements Role {
         if (trims != null) {
             trims.use(memberships, nowNanos);
         }
+        reads.use(memberships);
         role.onMemberships(memberships, nowNanos, effects);
     }
 
@@ -72,11 +81,14 @@ final class WatchedRole implements Role {
         if (message instanceof PromisePage page && role.type() == RoleType.PROPOSER) {
             proposals.received(from.id(), page);
         }
+        if (message instanceof ReadAnswer answer) {
+            reads.answered(from.id(), answer);
+        }
         int writes = effects.writes().size();
         int sent = effects.now().size();
         int outputs = effects.outputs().size();
         role.onMessage(from, message, nowNanos, effects);
-        check(effects, writes, sent, outputs);
+        check(effects, writes, sent, outputs, nowNanos);
     }
 
     @Override
@@ -86,11 +98,32 @@ final class WatchedRole implements Role {
         int later = effects.afterCommit().size();
         int outputs = effects.outputs().size();
         role.onRound(nowNanos, effects);
-        check(effects, writes, sent, outputs);
+        check(effects, writes, sent, outputs, nowNanos);
         for (int i = later; i < effects.afterCommit().size(); i++) {
             if (role.type() == RoleType.LEARNER && effects.afterCommit().get(i).message() instanceof Report report) {
                 checker.recorded(self.id(), report);
             }
+        }
+        if (role instanceof Learner learner) {
+            checkReads(learner, effects, sent, outputs);
+        }
+    }
+
+    private void checkReads(Learner learner, Effects effects, int fromSent, int fromOutput) {
+        for (int i = fromOutput; i < effects.outputs().size(); i++) {
+            if (effects.outputs().get(i) instanceof ReadPoint point) {
+                reads.served(point.question());
+            }
+        }
+        for (int i = fromSent; i < effects.now().size(); i++) {
+            if (effects.now().get(i).message() instanceof ReadQuestion question) {
+                reads.asked(question);
+            }
+        }
+        // A learner that has just delivered a change of members has asked again, before the node tells of it.
+        if (reads.isAsking() && effects.memberships() == null && !checker.isStopped(self.id())
+                && effects.outputs().stream().noneMatch(LearnerStopped.class::isInstance)) {
+            reads.roundEnded(learner.delivered());
         }
     }
 
@@ -124,12 +157,12 @@ final class WatchedRole implements Role {
         role.onStop(nowNanos, effects);
     }
 
-    private void check(Effects effects, int fromWrite, int fromSent, int fromOutput) {
+    private void check(Effects effects, int fromWrite, int fromSent, int fromOutput, long nowNanos) {
         switch (role.type()) {
             case ACCEPTOR -> {
                 for (int i = fromWrite; i < effects.writes().size(); i++) {
                     if (trims != null && effects.writes().get(i) instanceof AcceptorWrite write) {
-                        trims.wrote(write);
+                        trims.wrote(write, nowNanos);
                     }
                 }
             }

@@ -1,35 +1,28 @@
 package io.synod.acceptor;
 
 import io.synod.proposer.Proposer;
+import io.synod.proposer.ProposerMutants;
 import io.synod.proposer.ProposerSettings;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.NodeType;
-import io.synod.protocol.Quorums;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Member;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accept;
-import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptedEntry;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.PromisePage;
+import io.synod.protocol.message.ReadAnswer;
+import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
-import io.synod.protocol.message.Rejoin;
-import io.synod.protocol.message.RejoinReply;
-import io.synod.protocol.message.ResendRequest;
 import io.synod.role.Durability;
 import io.synod.role.Effects;
 import io.synod.role.Sender;
 import io.synod.simulation.Roles;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -147,7 +140,7 @@ public final class AcceptorMutants {
                 highest,
                 recovered.trimPoint(),
                 recovered.accepted(),
-                recovered.rejoin(),
+                recovered.rejoins(),
                 recovered.watermark(),
                 recovered.memberships());
     }
@@ -166,7 +159,7 @@ public final class AcceptorMutants {
                             recovered.promised(),
                             recovered.trimPoint(),
                             accepted.subList(0, Math.max(0, accepted.size() - 1)),
-                            recovered.rejoin(),
+                            recovered.rejoins(),
                             recovered.watermark(),
                             recovered.memberships()),
                     random);
@@ -231,142 +224,6 @@ public final class AcceptorMutants {
                 return true;
             }
         });
-    }
-
-    /** One answer is enough to be admitted. */
-    public static Roles rejoinsOnOneAnswer() {
-        return with(new AcceptorRules() {
-            @Override
-            int rejoinAnswersNeeded(Quorums quorums) {
-                return 1;
-            }
-        });
-    }
-
-    /** It votes as soon as it is admitted, without what the leader would propose again. */
-    public static Roles comesInBeforeAccepting() {
-        return with(new AcceptorRules() {
-            @Override
-            boolean completesRejoining(long missing, long last) {
-                return true;
-            }
-        });
-    }
-
-    /** It accepts at any ballot, whatever the others had promised when it was admitted. */
-    public static Roles ignoresWhatTheOthersPromised() {
-        return with(new AcceptorRules() {
-            @Override
-            Ballot rejoinFloor(Ballot highestPromised) {
-                return Ballot.NONE;
-            }
-        });
-    }
-
-    /** It asks no other acceptor: it reads their log without a message, and takes their promises for none. */
-    public static Roles rejoinsWithoutAQuorumRead() {
-        Map<Integer, Acceptor> all = new HashMap<>();
-        return roles((settings, recovered, random) -> {
-            Acceptor made = new Acceptor(settings, recovered, random) {
-                @Override
-                public @Nullable String rejoin(long nowNanos, Effects effects) {
-                    String obstacle = super.rejoin(nowNanos, effects);
-                    effects.afterCommit().removeIf(outgoing -> outgoing.message() instanceof Rejoin);
-                    for (int id = 0; id < settings.layout().acceptors(); id++) {
-                        Acceptor other = all.get(id);
-                        if (other != null && id != settings.id() && other.view(nowNanos).logId().isKnown()) {
-                            List<StorageId> ids = new ArrayList<>(other.view(nowNanos).noted());
-                            ids.set(settings.id(), view(nowNanos).storageId());
-                            onMessage(new Sender(settings.layout().acceptor(id), 1),
-                                    new RejoinReply(true, other.view(nowNanos).logId(), Ballot.NONE, ids), nowNanos,
-                                    effects);
-                        }
-                    }
-                    return obstacle;
-                }
-            };
-            all.put(settings.id(), made);
-            return made;
-        });
-    }
-
-    /** Instead of waiting for a leader it takes the others' accepts for its own, at the ballots that they have there. */
-    public static Roles copiesTheOthersVotesAtTheirBallots() {
-        Map<Integer, Acceptor> all = new HashMap<>();
-        return roles((settings, recovered, random) -> {
-            Acceptor made = new Copier(settings, recovered, random, all);
-            all.put(settings.id(), made);
-            return made;
-        });
-    }
-
-    private static final class Copier extends Acceptor {
-
-        private static final class Rules extends AcceptorRules {
-            boolean copied;
-
-            @Override
-            Ballot rejoinFloor(Ballot highestPromised) {
-                return Ballot.NONE;
-            }
-
-            @Override
-            boolean completesRejoining(long missing, long last) {
-                return copied;
-            }
-        }
-
-        private final AcceptorSettings settings;
-        private final Map<Integer, Acceptor> all;
-        private final Rules rules;
-
-        Copier(AcceptorSettings settings, AcceptorRecovery recovered, RandomGenerator random,
-                Map<Integer, Acceptor> all) {
-            this(settings, recovered, random, all, new Rules());
-        }
-
-        private Copier(AcceptorSettings settings, AcceptorRecovery recovered, RandomGenerator random,
-                Map<Integer, Acceptor> all, Rules rules) {
-            super(settings, recovered, random, rules);
-            this.settings = settings;
-            this.all = all;
-            this.rules = rules;
-        }
-
-        @Override
-        public void onMessage(Sender from, Message message, long nowNanos, Effects effects) {
-            super.onMessage(from, message, nowNanos, effects);
-            if (!rules.copied && view(nowNanos).status() == AcceptorBeacon.Status.REJOINING) {
-                rules.copied = true;
-                for (Accepted vote : votesOfOthers(nowNanos)) {
-                    Ballot ballot = vote.ballot();
-                    Effects own = new Effects();
-                    super.onMessage(
-                            new Sender(settings.layout().proposer(ballot.proposerId()), ballot.incarnation()),
-                            new Accept(ballot, vote.instance(), AcceptedBatches.batchOf(vote)), nowNanos, own);
-                    own.writes().forEach(effects::write);
-                }
-            }
-        }
-
-        /** The newest vote in each instance, by rising ballot. */
-        private List<Accepted> votesOfOthers(long nowNanos) {
-            Map<Long, Accepted> newest = new TreeMap<>();
-            for (Acceptor other : all.values()) {
-                Effects told = new Effects();
-                if (other != this) {
-                    other.onMessage(new Sender(settings.layout().learner(0), 1),
-                            new ResendRequest(1, Long.MAX_VALUE, true),
-                            nowNanos, told);
-                }
-                for (Effects.Outgoing outgoing : told.afterCommit()) {
-                    if (outgoing.message() instanceof Accepted vote) {
-                        newest.merge(vote.instance(), vote, (a, b) -> a.ballot().isAbove(b.ballot()) ? a : b);
-                    }
-                }
-            }
-            return newest.values().stream().sorted(Comparator.comparing(Accepted::ballot)).toList();
-        }
     }
 
     /** What causes no write is answered at once, though an earlier write may not be durable yet. */
@@ -539,12 +396,57 @@ public final class AcceptorMutants {
         });
     }
 
-    /** It answers read questions while it rejoins, though it lost what it had accepted. */
-    public static Roles answersReadsWhileItRejoins() {
+    /** A store that rejoins takes part among the members before it too, though it lacks what they decided. */
+    public static Roles rejoinsAmongFormerMembers() {
+        return new Roles() {
+            @Override
+            public Acceptor acceptor(AcceptorSettings settings, AcceptorRecovery recovered, RandomGenerator random) {
+                return new Acceptor(settings, recovered, random, new AcceptorRules() {
+                    @Override
+                    boolean votesIn(Memberships memberships, int acceptor, StorageId own, long instance) {
+                        Membership members = memberships.at(instance);
+                        return members != null && members.storageIdOf(acceptor).isKnown()
+                                && memberships.names(acceptor, own);
+                    }
+                });
+            }
+
+            @Override
+            public Proposer proposer(ProposerSettings settings, long incarnation, RandomGenerator random) {
+                return ProposerMutants.countsAnyStoreOfAMembersId().proposer(settings, incarnation, random);
+            }
+        };
+    }
+
+    /** It trims what former members decided on the word of the learners that it hears, however few they are. */
+    public static Roles goesBelowTheSmallerQuorumAfterAChange() {
         return with(new AcceptorRules() {
             @Override
-            boolean answersReads(AcceptorBeacon.Status status) {
-                return super.answersReads(status) || status == AcceptorBeacon.Status.REJOINING;
+            int trimQuorumAfterChange(int quorum, int min, int heard) {
+                return super.trimQuorumAfterChange(quorum, 1, heard);
+            }
+        });
+    }
+
+    /** It answers read questions as the member whose id it has, though it lost what that one accepted. */
+    public static Roles answersReadsWhileItRejoins() {
+        return roles((settings, recovered, random) -> new Acceptor(settings, recovered, random) {
+            private @Nullable Memberships known;
+
+            @Override
+            public void onMemberships(Memberships newMemberships, long nowNanos, Effects effects) {
+                known = newMemberships;
+                super.onMemberships(newMemberships, nowNanos, effects);
+            }
+
+            @Override
+            public void onMessage(Sender from, Message message, long nowNanos, Effects effects) {
+                super.onMessage(from, message, nowNanos, effects);
+                if (message instanceof ReadQuestion question && known != null
+                        && view(nowNanos).status() == AcceptorBeacon.Status.REJOINING) {
+                    effects.send(from.node(), new ReadAnswer(question.number(), question.logId(),
+                            known.newest().storageIdOf(settings.id()), 0));
+                }
             }
         });
     }

@@ -203,4 +203,14 @@ public final class LearnerMutants {
             }
         });
     }
+
+    /** A read waits for the highest instance that any acceptor has named. */
+    public static Roles readsThroughTheHighestAnswer() {
+        return with(new LearnerRules() {
+            @Override
+            long readsThrough(long[] answers, int needed) {
+                return answers[answers.length - 1];
+            }
+        });
+    }
 }

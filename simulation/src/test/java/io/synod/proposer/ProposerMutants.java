@@ -205,4 +205,14 @@ public final class ProposerMutants {
             }
         }
     }
+
+    /** A change needs only enough acceptors: nobody looks whether proposers and learners are there. */
+    public static Roles checksOnlyAcceptors() {
+        return with(new ProposerRules() {
+            @Override
+            boolean checksAllRoles() {
+                return false;
+            }
+        });
+    }
 }

@@ -2,6 +2,8 @@ package io.synod.runtime;
 
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
+import io.synod.protocol.membership.Continuation;
+import io.synod.protocol.membership.Memberships;
 import io.synod.role.Role;
 import io.synod.simulation.Roles;
 import java.util.List;
@@ -40,6 +42,16 @@ public final class NodeMutants {
             @Override
             boolean tellsMemberships(int senders, int own) {
                 return Math.min(senders, own) == 0 && super.tellsMemberships(senders, own);
+            }
+        });
+    }
+
+    /** Nodes take part in a log whatever they are configured to take over from a former one. */
+    public static Roles takesOverWhatItLikes() {
+        return with(_ -> true, new NodeRules() {
+            @Override
+            boolean fits(Memberships log, Continuation configured) {
+                return true;
             }
         });
     }

@@ -19,17 +19,17 @@ class AcceptorStoresTests {
 
     private final ClusterChecker checker = new ClusterChecker(new ClusterLayout(ACCEPTORS, 1, 1, false),
             Quorums.majority(ACCEPTORS), 0, 1, 1, new Checks());
-    private final AcceptorStores stores = new AcceptorStores(checker, new FaultCounters(), ACCEPTORS, ACCEPTORS);
+    private final AcceptorStores stores = new AcceptorStores(checker, new FaultCounters(), ACCEPTORS, 0, ACCEPTORS);
 
     @Test
     void anAcceptorThatFormsTheLogWithItsNewStoreNeedNotRejoin() {
         stores.start(0, new StorageId(1, 99));
         stores.wipe(0);
-        assertThat(stores.hasForgotten(0)).isTrue();
+        assertThat(stores.isIntact(0, 1)).isFalse();
 
         formLog();
 
-        assertThat(stores.hasForgotten(0)).isFalse();
+        assertThat(stores.isIntact(0, 1)).isTrue();
     }
 
     @Test
@@ -39,7 +39,7 @@ class AcceptorStoresTests {
         stores.wipe(0);
         stores.start(0, new StorageId(1, 99));
 
-        assertThat(stores.hasForgotten(0)).isTrue();
+        assertThat(stores.isIntact(0, 1)).isFalse();
     }
 
     private void formLog() {

@@ -46,6 +46,19 @@ final class CalmOptions {
                 storedInstancesMax, 2, new MemberOptions(spares, spareLearners, 0, 1));
     }
 
+    /** Returns the options of {@link #ofChanges} with a spare acceptor and learner, where so many learners must hold what is trimmed. */
+    static Options ofOperations(ClusterLayout layout, int trimMin) {
+        Options changes = ofChanges(layout, 1 << 20, 1, 1);
+        ClusterOptions it = changes.cluster();
+        ClusterOptions cluster = new ClusterOptions(layout, it.quorums(), it.clients(), it.memory(),
+                it.datagramBytesMax(), it.valueBytesMax(), it.heartbeatNanos(), it.sessionFloor(), it.sessionLimits(),
+                it.lanes(), it.clientWindow(), it.valuesPerInstanceMax(), it.inFlightMax(), it.storedInstancesMax(),
+                it.learnerWindow(), it.trimQuorum(), trimMin, 0, it.allTrim(), it.trimSlack(), it.tight(),
+                it.learnerMemory(), it.excludeNanos(), it.snapshotInstances(), it.sealed());
+        return new Options(changes.seed(), changes.mix(), changes.faultyNanos(), cluster, changes.network(),
+                changes.disk(), changes.faults(), changes.learnerFaults(), changes.load(), changes.members());
+    }
+
     /** Returns options of a cluster whose acceptors store little, with few instances in flight and a spare learner. */
     static Options ofFullAcceptors(ClusterLayout layout, int storedInstancesMax) {
         return of(layout, false, NETWORK, ProtocolLimits.ETHERNET_DATAGRAM_BYTES, 1_024, 10, 1 << 20, 3,

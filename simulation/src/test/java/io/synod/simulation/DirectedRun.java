@@ -1,5 +1,7 @@
 package io.synod.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.synod.protocol.NodeId;
 import io.synod.protocol.membership.MembershipChange;
 import io.synod.simulation.check.Checks;
@@ -9,6 +11,7 @@ import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Host;
 import io.synod.simulation.world.Trace;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A cluster to which happens what a test says. What the checkers find comes out of {@link #run}. */
@@ -50,9 +53,39 @@ final class DirectedRun {
         host.pause(events.nowNanos() + nanos);
     }
 
+    /** Asks the leader for a change, and runs until that is proposed. */
+    void propose(MembershipChange change, int distance) {
+        assertThat(ask(change, distance)).isEmpty();
+    }
+
+    /** Asks the leader for a change, and runs until it answers. Returns why it refuses; nothing if it does not. */
+    String ask(MembershipChange change, int distance) {
+        List<String> answer = new ArrayList<>();
+        cluster.change(change, distance, new ChangeRequest.Listener() {
+            @Override
+            public void proposed(int number) {
+                answer.add("");
+            }
+
+            @Override
+            public void refused(MembershipChange.RefusedException why) {
+                answer.add(String.valueOf(why.getMessage()));
+            }
+        });
+        long untilNanos = events.nowNanos() + 5_000 * MILLIS;
+        while (answer.isEmpty() && events.step(untilNanos)) {
+            // Each event happens as it is taken.
+        }
+        return answer.getFirst();
+    }
+
+    /** @param put each as {@code learner-1} or {@code learner-1=ADDRESS} */
     static MembershipChange change(List<String> put, List<String> removed) {
         return MembershipChange.of(
-                put.stream().map(node -> new MembershipChange.Place(NodeId.parse(node), "", "")).toList(),
+                put.stream().map(node -> node.split("=", -1))
+                        .map(parts -> new MembershipChange.Place(NodeId.parse(parts[0]),
+                                parts.length > 1 ? parts[1] : "", ""))
+                        .toList(),
                 removed.stream().map(NodeId::parse).toList());
     }
 }

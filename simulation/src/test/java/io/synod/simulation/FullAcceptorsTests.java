@@ -56,7 +56,7 @@ class FullAcceptorsTests {
 
     private static long decidedWithAnotherLearner(DirectedRun run) {
         long before = run.cluster.decided();
-        run.cluster.change(DirectedRun.change(List.of("learner-1"), List.of("learner-0")), DISTANCE);
+        run.propose(DirectedRun.change(List.of("learner-1"), List.of("learner-0")), DISTANCE);
         run.run(10_000 * MILLIS);
         submit(run);
         run.run(1_000 * MILLIS);

@@ -139,7 +139,7 @@ class MissedChangeTests {
             client = run.host("client-" + proposer.id());
             learner = run.host("learner-0");
             former = List.of(run.host("acceptor-0"), run.host("acceptor-1"));
-            cluster.change(DirectedRun.change(List.of("acceptor-3", "acceptor-4"), List.of("acceptor-0", "acceptor-1")),
+            run.propose(DirectedRun.change(List.of("acceptor-3", "acceptor-4"), List.of("acceptor-0", "acceptor-1")),
                     1);
             run.run(MILLIS / 2);
         }

@@ -6,6 +6,7 @@ import io.synod.acceptor.AcceptorMutants;
 import io.synod.client.ClientMutants;
 import io.synod.learner.LearnerMutants;
 import io.synod.proposer.ProposerMutants;
+import io.synod.runtime.NodeMutants;
 import io.synod.simulation.check.Failure;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
@@ -35,14 +36,14 @@ class MutantTests {
                 mutant("excludes a learner that is alive", Mix.TRIMMING, 50,
                         AcceptorMutants.excludesALearnerThatIsAlive()),
                 mutant("leaves its log for one learner", Mix.STORES, 50, AcceptorMutants.leavesItsLogForOneLearner()),
-                mutant("rejoins on one answer", Mix.REJOINS, 50, AcceptorMutants.rejoinsOnOneAnswer()),
-                mutant("rejoins without a quorum read", Mix.REJOINS, 50, AcceptorMutants.rejoinsWithoutAQuorumRead()),
-                mutant("ignores what the others promised", Mix.REJOINS, 50,
-                        AcceptorMutants.ignoresWhatTheOthersPromised()),
+                mutant("rejoins among former members", Mix.BROAD, 200, AcceptorMutants.rejoinsAmongFormerMembers()),
+                mutant("takes over what it likes", Mix.BROAD, 200, NodeMutants.takesOverWhatItLikes()),
+                mutant("checks only acceptors", Mix.BROAD, 200, ProposerMutants.checksOnlyAcceptors()),
+                mutant("reads through the highest answer", Mix.BROAD, 200,
+                        LearnerMutants.readsThroughTheHighestAnswer()),
+                mutant("goes below the smaller quorum after a change", Mix.BROAD, 200,
+                        AcceptorMutants.goesBelowTheSmallerQuorumAfterAChange()),
                 mutant("takes nothing over", Mix.RECOVERIES, 50, AcceptorMutants.takesNothingOver()),
-                mutant("comes in before accepting", Mix.REJOINS, 50, AcceptorMutants.comesInBeforeAccepting()),
-                mutant("copies the others' votes at their ballots", Mix.REJOINS, 50,
-                        AcceptorMutants.copiesTheOthersVotesAtTheirBallots()),
                 mutant("answers a repeat before the commit", Mix.CRASHES, 50,
                         AcceptorMutants.answersARepeatBeforeTheCommit()),
                 mutant("answers a co-located role before the commit", Mix.BROAD, 50,

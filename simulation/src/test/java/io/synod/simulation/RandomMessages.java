@@ -33,9 +33,6 @@ import io.synod.protocol.message.PrefixHash;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
 import io.synod.protocol.message.RegisterLearner;
-import io.synod.protocol.message.Rejoin;
-import io.synod.protocol.message.RejoinRange;
-import io.synod.protocol.message.RejoinReply;
 import io.synod.protocol.message.Report;
 import io.synod.protocol.message.Repropose;
 import io.synod.protocol.message.ResendRequest;
@@ -89,10 +86,6 @@ final class RandomMessages {
                         random.nextLong(Long.MAX_VALUE)),
                 () -> new Form(storageId()),
                 () -> new FormReply(storageId(), storageId(), log()),
-                () -> new Rejoin(storageId()),
-                () -> new RejoinReply(
-                        random.nextInt(4) > 0, log(), random.nextBoolean() ? ballot() : Ballot.NONE, storageIds()),
-                this::rejoinRange,
                 () -> new Submit(log(), attempt(), batch()),
                 () -> new SubmitRefused(attempt(), oneOf(SubmitRefused.Reason.values()), leader()),
                 () -> new LeaderHint(leader()),
@@ -166,11 +159,6 @@ final class RandomMessages {
 
     private List<StorageId> storageIds() {
         return List.of(storageId(), storageId(), storageId());
-    }
-
-    private RejoinRange rejoinRange() {
-        long first = first();
-        return new RejoinRange(ballot(), first, Math.min(first - 1 + random.nextInt(3), ProtocolLimits.INSTANCE_MAX));
     }
 
     private Accepted accepted() {

@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.proposer.ProposerMutants;
 import io.synod.protocol.ClusterLayout;
-import io.synod.protocol.NodeId;
-import io.synod.protocol.membership.MembershipChange;
-import io.synod.protocol.membership.MembershipChange.Place;
 import io.synod.simulation.check.Failure;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.world.Host;
@@ -48,22 +45,18 @@ class ReplacedStoreTests {
         DirectedRun run = new DirectedRun(options, roles);
         Cluster cluster = run.cluster;
         run.run(3_000 * MILLIS);
-        // With the members that formed the log an acceptor could rejoin, which other rules guard.
-        cluster.change(put("learner-0", "elsewhere:1"), 100);
+        // Among the members that formed the log the others' promises would contradict the new store too.
+        run.propose(DirectedRun.change(List.of("learner-0=elsewhere:1"), List.of()), 100);
         run.run(8_000 * MILLIS);
-        cluster.loseStore(run.host("acceptor-1"));
+        cluster.crash(run.host("acceptor-1"), true, 1);
         run.run(500 * MILLIS);
         Host leader = cluster.leader();
         Host next = run.host(leader.id() == 0 ? "proposer-1" : "proposer-0");
-        cluster.change(put("acceptor-1", ""), DISTANCE);
+        run.propose(DirectedRun.change(List.of("acceptor-1"), List.of()), DISTANCE);
         run.run(10 * MILLIS);
         cluster.cut(run.host("acceptor-2"), next, 5_000 * MILLIS);
         cluster.crash(leader, false, 60_000 * MILLIS);
         run.run(4_000 * MILLIS);
         return run;
-    }
-
-    private static MembershipChange put(String node, String address) {
-        return MembershipChange.of(List.of(new Place(NodeId.parse(node), address, "")), List.of());
     }
 }

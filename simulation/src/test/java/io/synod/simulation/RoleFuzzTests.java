@@ -35,7 +35,6 @@ import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
-import io.synod.protocol.message.RejoinRange;
 import io.synod.role.Effects;
 import io.synod.role.Role;
 import io.synod.role.Routing;
@@ -224,7 +223,6 @@ class RoleFuzzTests {
             return switch (message) {
                 case Prepare prepare -> new Prepare(own(sender, prepare.ballot()), prepare.from(), prepare.logId());
                 case Accept accept -> new Accept(own(sender, accept.ballot()), accept.instance(), accept.value());
-                case RejoinRange range -> new RejoinRange(own(sender, range.ballot()), range.first(), range.last());
                 case Heartbeat heartbeat ->
                         new Heartbeat(heartbeat.logId(), own(sender, heartbeat.ballot()), heartbeat.watermark());
                 default -> message;

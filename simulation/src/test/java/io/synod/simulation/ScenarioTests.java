@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ScenarioTests {
 
     private static final Path FOLDER = Path.of("src", "test", "resources", "scenarios");
+    private static final String NO_OP = "batch=0 bytes";
     private static final long MILLIS = 1_000_000L;
 
     static Stream<Path> scenarios() throws IOException {
@@ -125,9 +126,10 @@ class ScenarioTests {
             return made;
         }
 
-        /** Leaves out lines that do not matter for the order of events, and fractions of milliseconds. */
+        /** Leaves out lines that do not matter for the order of events, all but the first of a run of no-ops, and fractions of milliseconds. */
         private void note(String line) {
-            if (!line.contains("GapRepaired") && !line.contains("Registered[")
+            boolean isFurtherNoOp = line.contains(NO_OP) && transcript.getLast().contains(NO_OP);
+            if (!isFurtherNoOp && !line.contains("GapRepaired") && !line.contains("Registered[")
                     && !line.contains("SessionOpened[nonce")) {
                 transcript.add(line.substring(0, 9) + line.substring(12));
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
+import io.synod.simulation.world.FaultCounters;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,6 +21,7 @@ class SimulationTests {
     private static final int TIGHT_SEEDS = Seeds.shareOf(150);
     private static final int FULL_SEEDS = Seeds.shareOf(40);
     private static final int STORES_SEEDS = Seeds.shareOf(60);
+    private static final int OPERATIONS_SEEDS = Seeds.shareOf(100);
     private static final int RECOVERIES_SEEDS = Seeds.shareOf(100);
 
     @Test
@@ -59,6 +61,18 @@ class SimulationTests {
         assertThat(totals.failures()).isEmpty();
         assertThat(totals.faults().recoveries).isGreaterThan(RECOVERIES_SEEDS);
         assertThat(totals.faults().memberChanges).isGreaterThan(RECOVERIES_SEEDS);
+    }
+
+    /** Whatever the cluster accepts of operators who do everything at once, and err, is safe, and leaves it working. */
+    @Test
+    void nothingGoesWrongWhereAllOperationsMeet() {
+        SeedRunner operations =
+                new SeedRunner(Mix.OPERATIONS, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false);
+        Totals totals = operations.run(1, OPERATIONS_SEEDS, result -> {});
+        assertThat(totals.failures()).isEmpty();
+        FaultCounters done = totals.faults();
+        assertThat(List.of(done.memberChanges, done.rejoined, done.recoveries, done.restores, done.upgrades,
+                done.mistakes)).doesNotContain(0L);
     }
 
     /** A learner whose store is of no use says so and harms no other, and what is decided reaches it in the end. */

@@ -6,16 +6,10 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.message.AcceptedEntry;
 import io.synod.protocol.message.PromisePage;
-import io.synod.protocol.message.RejoinReply;
 import java.util.Arrays;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What one acceptor's store contains, kept from its durable writes. Checks each write against what was there (S1, S3), and
@@ -27,11 +21,7 @@ public final class AcceptorMirror {
     private final Checks checks;
     private final TreeMap<Long, AcceptedEntry> accepted = new TreeMap<>();
     private final StorageId[] known;
-    /** By acceptor: all ids that were ever known here. */
-    private final List<Set<StorageId>> everKnown;
     private Ballot promised = Ballot.NONE;
-    private Ballot highestAccepted = Ballot.NONE;
-    private @Nullable Ballot above;
     private long trimPoint;
     private LogId logId = LogId.UNKNOWN;
 
@@ -40,7 +30,6 @@ public final class AcceptorMirror {
         this.checks = checks;
         this.known = new StorageId[acceptors];
         Arrays.fill(known, StorageId.UNKNOWN);
-        this.everKnown = Stream.generate(() -> (Set<StorageId>) new HashSet<StorageId>()).limit(acceptors).toList();
     }
 
     public Ballot promised() {
@@ -53,16 +42,6 @@ public final class AcceptorMirror {
 
     public LogId logId() {
         return logId;
-    }
-
-    /** The highest ballot of its accepts. */
-    public Ballot highestAccepted() {
-        return highestAccepted;
-    }
-
-    /** It may accept only above this ballot; null if it was not admitted to rejoin. */
-    public @Nullable Ballot above() {
-        return above;
     }
 
     /** The storage id that is noted for an acceptor; for this one, its own. */
@@ -96,16 +75,7 @@ public final class AcceptorMirror {
                 id,
                 instance,
                 trimPoint);
-        checks.that(
-                above == null || ballot.isAbove(above),
-                "S10",
-                "acceptor %d, which rejoins above %s, accepts instance %d at %s",
-                id,
-                above,
-                instance,
-                ballot);
         promised = ballot;
-        highestAccepted = Ballot.max(highestAccepted, ballot);
         accepted.put(instance, new AcceptedEntry(instance, ballot, batch));
     }
 
@@ -125,34 +95,7 @@ public final class AcceptorMirror {
                 storageId,
                 acceptor,
                 known[acceptor]);
-        know(acceptor, storageId);
-    }
-
-    private void know(int acceptor, StorageId storageId) {
         known[acceptor] = storageId;
-        everKnown.get(acceptor).add(storageId);
-    }
-
-    /** Notes the storage id of a later store of an acceptor, or takes it if it is its own. */
-    public void writeRenewed(int acceptor, StorageId storageId) {
-        checks.that(
-                storageId.generation() > known[acceptor].generation(),
-                "S10",
-                "acceptor %d notes storage id %s for acceptor %d after %s",
-                id,
-                storageId,
-                acceptor,
-                known[acceptor]);
-        know(acceptor, storageId);
-    }
-
-    public void writeAdmitted(Ballot floor, List<StorageId> ids) {
-        checks.that(above == null && !logId.isKnown(), "S10", "acceptor %d is admitted twice", id);
-        above = floor;
-        writePromise(floor);
-        for (int acceptor = 0; acceptor < known.length; acceptor++) {
-            know(acceptor, ids.get(acceptor));
-        }
     }
 
     public void writeLogId(LogId formed) {
@@ -187,25 +130,6 @@ public final class AcceptorMirror {
             checkSent(entry.ballot(), entry.instance(), entry.value().checksum());
         }
         checkPageLacksNothing(promise);
-    }
-
-    /** Checks an answer to a rejoin that leaves. */
-    public void checkSent(RejoinReply reply) {
-        checks.that(
-                !promised.isBelow(reply.promised()),
-                "S2",
-                "acceptor %d answers a rejoin with %s, but only %s is durable",
-                id,
-                reply.promised(),
-                promised);
-        for (int acceptor = 0; acceptor < known.length; acceptor++) {
-            if (reply.storageIds().get(acceptor).isKnown()) {
-                checkKnown(acceptor, reply.storageIds().get(acceptor));
-            }
-        }
-        if (reply.voting()) {
-            checkLog(reply.logId());
-        }
     }
 
     /** Checks an accept, or an entry of a promise, that leaves. */
@@ -245,7 +169,7 @@ public final class AcceptorMirror {
     /** Checks a storage id that leaves: its own, or one that it has noted for another. */
     public void checkKnown(int acceptor, StorageId storageId) {
         checks.that(
-                everKnown.get(acceptor).contains(storageId),
+                known[acceptor].equals(storageId),
                 "S2",
                 "acceptor %d states that it noted %s for acceptor %d, but %s is durable",
                 id,

@@ -4,7 +4,6 @@ import io.synod.acceptor.AcceptorWrite;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerRestored;
 import io.synod.learner.LearnerStopped;
-import io.synod.protocol.Ballot;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Ids;
 import io.synod.protocol.LogId;
@@ -24,8 +23,6 @@ import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.PrefixHash;
 import io.synod.protocol.message.PromisePage;
-import io.synod.protocol.message.Rejoin;
-import io.synod.protocol.message.RejoinReply;
 import io.synod.protocol.message.Report;
 import io.synod.protocol.message.TrimState;
 import io.synod.protocol.message.Trimmed;
@@ -46,7 +43,7 @@ public final class ClusterChecker {
 
     private final ClusterLayout layout;
     private final Quorums quorums;
-    private final int trimQuorum;
+    private final int trimMin;
     private final Checks checks;
     private final LogMirror log;
     private final LogFormationCheck formation;
@@ -54,9 +51,12 @@ public final class ClusterChecker {
     private final boolean[] commitFailed;
     /** Acceptors whose stores were created after the log was formed. */
     private final BitSet later = new BitSet();
-    /** By acceptor: the highest ballot at which it accepted anything with an earlier store. */
-    private final Ballot[] acceptedBefore;
-    private long trimmed;
+    /** The learners that an operator has asked to exclude, which goes below {@code trimMin} on purpose. */
+    private final BitSet excluded = new BitSet();
+
+    /** The highest trim point that a beacon has named. An acceptor drops instances before that is durable, and may be lost since. */
+    private long dropped;
+
     /** The last instance that was taken over from a former log. */
     private long takenOver;
     private final List<LearnerMirror> learners;
@@ -65,21 +65,19 @@ public final class ClusterChecker {
     /**
      * @param spares how many acceptors there are beside the first members
      * @param learners how many learners there are, members or not
-     * @param trimQuorum at how many learners at least everything trimmed is durable, also if some are excluded
+     * @param trimMin at how many learners at least everything trimmed is durable
      */
-    public ClusterChecker(ClusterLayout layout, Quorums quorums, int spares, int learners, int trimQuorum,
+    public ClusterChecker(ClusterLayout layout, Quorums quorums, int spares, int learners, int trimMin,
             Checks checks) {
         int ids = layout.acceptors() + spares;
         this.layout = layout;
         this.quorums = quorums;
-        this.trimQuorum = trimQuorum;
+        this.trimMin = trimMin;
         this.checks = checks;
         this.log = new LogMirror(quorums, checks);
         this.formation = new LogFormationCheck(quorums, ids, checks);
         this.acceptors = new AcceptorMirror[ids];
         this.commitFailed = new boolean[ids];
-        this.acceptedBefore = new Ballot[ids];
-        Arrays.fill(acceptedBefore, Ballot.NONE);
         this.learners = IntStream.range(0, learners)
                 .mapToObj(id -> new LearnerMirror(id, checks))
                 .toList();
@@ -122,10 +120,6 @@ public final class ClusterChecker {
 
     /** An acceptor gets a new store, with nothing in it but its id. */
     public void storeCreated(int acceptor, StorageId storageId) {
-        if (acceptors[acceptor] != null) {
-            acceptedBefore[acceptor] =
-                    Ballot.max(acceptedBefore[acceptor], acceptors[acceptor].highestAccepted());
-        }
         acceptors[acceptor] = new AcceptorMirror(acceptor, acceptors.length, checks);
         acceptors[acceptor].writeKnown(acceptor, storageId);
         commitFailed[acceptor] = false;
@@ -140,8 +134,7 @@ public final class ClusterChecker {
     private void loseLog() {
         formation.lose();
         log.startAnew();
-        Arrays.fill(acceptedBefore, Ballot.NONE);
-        trimmed = 0;
+        dropped = 0;
         hashes.clear();
         later.clear();
         learners.forEach(LearnerMirror::loseLog);
@@ -152,8 +145,7 @@ public final class ClusterChecker {
         formation.lose();
         log.continueAfter(last);
         Arrays.fill(acceptors, null);
-        Arrays.fill(acceptedBefore, Ballot.NONE);
-        trimmed = last;
+        dropped = 0;
         takenOver = last;
         hashes.keySet().removeIf(instance -> instance > last);
         later.clear();
@@ -186,9 +178,22 @@ public final class ClusterChecker {
         return (newest == null ? layout : newest.layout()).learnerIds();
     }
 
-    /** A learner that left is switched off: one that stayed must have had all that was decided before (rule M10). */
-    public void learnerLeft(int learner) {
-        long before = log.decided().members().newestStart() - 1;
+    /** An operator asks acceptors not to wait for a learner. */
+    public void learnerExcluded(int learner) {
+        excluded.set(learner);
+    }
+
+    /** How far an acceptor's store is trimmed. */
+    public long trimPoint(int acceptor) {
+        return acceptors[acceptor] == null ? 0 : acceptors[acceptor].trimPoint();
+    }
+
+    /**
+     * A learner that left is switched off: one that stayed must have had all that was decided before (rule M10).
+     *
+     * @param before the last instance of the members that it left
+     */
+    public void learnerLeft(int learner, long before) {
         Ids members = memberLearners();
         checks.that(
                 !members.contains(learner)
@@ -262,6 +267,9 @@ public final class ClusterChecker {
             case AcceptorWrite.LogFormed formed -> {
                 mirror.writeLogId(formed.logId());
                 formation.formed(acceptor, mirror.known(acceptor), formed.logId(), isAdded(acceptor, mirror));
+                if (!later.get(acceptor) && acceptor < layout.acceptors()) {
+                    log.decided().members().formed(acceptor, mirror.known(acceptor));
+                }
             }
             case AcceptorWrite.MembershipsKnown(Memberships memberships) -> {
                 formation.belongs(acceptor, memberships);
@@ -290,71 +298,20 @@ public final class ClusterChecker {
                         log.decided().watermark());
                 long durable = learners.stream().filter(it -> it.durableEver() >= trimmed.trimPoint()).count();
                 checks.that(
-                        durable >= (trimmed.trimPoint() == takenOver ? 1 : trimQuorum),
+                        durable >= (trimmed.trimPoint() == takenOver ? 1
+                                : Math.max(1, trimMin - excluded.cardinality())),
                         "S9",
                         "acceptor %d trims to %d, which was ever durable at %d learners",
                         acceptor,
                         trimmed.trimPoint(),
                         durable);
                 mirror.writeTrim(trimmed.trimPoint());
-                this.trimmed = Math.max(this.trimmed, trimmed.trimPoint());
             }
-            case AcceptorWrite.PeerRenewed renewed -> {
-                mirror.writeRenewed(renewed.acceptorId(), renewed.storageId());
-                formation.noted(acceptor, renewed.acceptorId(), renewed.storageId());
-            }
-            case AcceptorWrite.Renewed renewed -> {
-                mirror.writeRenewed(acceptor, renewed.storageId());
-                if (mirror.above() != null) {
-                    formation.renamed(acceptor, renewed.storageId());
-                }
-            }
-            case AcceptorWrite.Admitted admitted -> admitted(acceptor, mirror, admitted);
-            case AcceptorWrite.TrimAdopted adopted -> {
-                checks.that(
-                        adopted.trimPoint() <= trimmed,
-                        "S9",
-                        "acceptor %d takes over the trim point %d, but nobody trimmed above %d",
-                        acceptor,
-                        adopted.trimPoint(),
-                        trimmed);
-                mirror.writeTrim(adopted.trimPoint());
-            }
-            case AcceptorWrite.Rejoined rejoined -> rejoined(acceptor, mirror, rejoined);
-        }
-    }
-
-    /** Nothing that it accepted with an earlier store may be at a ballot at which it accepts again. */
-    private void admitted(int acceptor, AcceptorMirror mirror, AcceptorWrite.Admitted admitted) {
-        checks.that(
-                !acceptedBefore[acceptor].isAbove(admitted.above()),
-                "S10",
-                "acceptor %d rejoins above %s, but had accepted at %s",
-                acceptor,
-                admitted.above(),
-                acceptedBefore[acceptor]);
-        mirror.writeAdmitted(admitted.above(), admitted.noted());
-        for (int id = 0; id < admitted.noted().size(); id++) {
-            formation.noted(acceptor, id, admitted.noted().get(id));
-        }
-        formation.admitted(acceptor, mirror.known(acceptor), admitted.logId());
-    }
-
-    /** An acceptor that comes in has, or knows to be trimmed, all that its votes with an earlier store can have decided. */
-    private void rejoined(int acceptor, AcceptorMirror mirror, AcceptorWrite.Rejoined rejoined) {
-        mirror.writeLogId(rejoined.logId());
-        Ballot above = mirror.above();
-        checks.that(above != null, "S10", "acceptor %d comes in without being admitted", acceptor);
-        for (long instance = mirror.trimPoint() + 1; instance <= log.decided().highest(); instance++) {
-            if (above != null && log.decided().isDecidedUpTo(instance, above)) {
-                AcceptedEntry entry = mirror.accepted().get(instance);
-                checks.that(
-                        entry != null && entry.value().equals(log.decided().decided(instance)),
-                        "S10",
-                        "acceptor %d comes in without instance %d, which was decided before",
-                        acceptor,
-                        instance);
-            }
+            case AcceptorWrite.ToldToRejoin told -> checks.that(
+                    !mirror.logId().isKnown() && told.storageId().equals(mirror.known(acceptor)),
+                    "S10",
+                    "acceptor %d rejoins with a store that has voted",
+                    acceptor);
         }
     }
 
@@ -391,8 +348,6 @@ public final class ClusterChecker {
                 sender(from.id()).checkKnown(to.id(), reply.noted());
                 sender(from.id()).checkKnown(from.id(), reply.own());
             }
-            case Rejoin rejoin -> sender(from.id()).checkKnown(from.id(), rejoin.storageId());
-            case RejoinReply reply -> sender(from.id()).checkSent(reply);
             case Trimmed trimmed -> sender(from.id()).checkTrimmed(trimmed.trimPoint());
             case TrimState state -> sender(from.id()).checkTrimmed(state.trimPoint());
             case Heartbeat heartbeat -> {
@@ -400,7 +355,10 @@ public final class ClusterChecker {
                     checkWatermark(from, heartbeat.watermark());
                 }
             }
-            case AcceptorBeacon state -> checkWatermark(from, state.watermark());
+            case AcceptorBeacon state -> {
+                checkWatermark(from, state.watermark());
+                dropped = Math.max(dropped, state.trimPoint());
+            }
             case LearnerRegistered ok -> checkWatermark(from, ok.watermark());
             case Report report -> checkReport(from, report);
             default -> checks.passed();
@@ -433,6 +391,10 @@ public final class ClusterChecker {
     }
 
     private void checkReport(NodeId from, Report report) {
+        if (!report.logId().isKnown()) {
+            // It answers a probe before it knows the log, so it claims nothing of it.
+            return;
+        }
         if (!report.logId().equals(formation.log())) {
             checks.that(learners.get(from.id()).isElsewhere(), "S9", "%s reports on log %s", from, report.logId());
             return;
@@ -489,7 +451,7 @@ public final class ClusterChecker {
         LearnerMirror mirror = learners.get(learner);
         mirror.stop();
         long next = learners.get(learner).delivered() + 1;
-        boolean gone = false;
+        boolean gone = dropped >= next;
         for (AcceptorMirror acceptor : acceptors) {
             gone |= acceptor != null && acceptor.trimPoint() >= next;
         }

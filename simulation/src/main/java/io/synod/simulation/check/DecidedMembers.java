@@ -5,6 +5,7 @@ import io.synod.protocol.Quorums;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Membership;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,9 @@ public final class DecidedMembers {
     private final Quorums first;
     /** By the first instance that they decide; those that the log was formed with are not among them. */
     private final TreeMap<Long, Membership> byStart = new TreeMap<>();
+    /** By acceptor: the store that formed the log. */
+    private final Map<Integer, StorageId> founders = new HashMap<>();
+
     private int newest = 1;
 
     /** @param first the quorums that the log is formed with */
@@ -31,28 +35,33 @@ public final class DecidedMembers {
         }
     }
 
+    /** An acceptor has formed the log with a store. */
+    void formed(int acceptor, StorageId store) {
+        founders.put(acceptor, store);
+    }
+
     /** Another log is formed by those that are configured. */
     void startAnew() {
         byStart.clear();
+        founders.clear();
         newest = 1;
     }
 
     /** Returns who decides an instance; null for those that the log was formed with. */
-    @Nullable
-    Membership at(long instance) {
+    public @Nullable Membership at(long instance) {
         Map.Entry<Long, Membership> entry = byStart.floorEntry(instance);
         return entry == null ? null : entry.getValue();
     }
 
-    Quorums quorumsAt(long instance) {
+    public Quorums quorumsAt(long instance) {
         Membership members = at(instance);
         return members == null ? first : members.quorums();
     }
 
     /** Whether an acceptor's store may accept in an instance (rule M6). */
-    boolean votes(int acceptor, StorageId store, long instance) {
+    public boolean votes(int acceptor, StorageId store, long instance) {
         Membership members = at(instance);
-        return members == null ? acceptor < first.acceptors() : members.names(acceptor, store);
+        return members == null ? store.equals(founders.get(acceptor)) : members.names(acceptor, store);
     }
 
     /** The newest members that are decided; null for those that the log was formed with. */
@@ -61,7 +70,7 @@ public final class DecidedMembers {
     }
 
     /** The first instance that they decide. */
-    long newestStart() {
+    public long newestStart() {
         return byStart.isEmpty() ? 1 : byStart.lastKey();
     }
 

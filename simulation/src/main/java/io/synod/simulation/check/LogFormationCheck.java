@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A log is formed once, by all acceptors. An acceptor that lost its store votes again only under a later storage id, which so
- * many others have noted that no promise under an earlier one can count (rule S10).
+ * A log is formed once, by all acceptors. An acceptor that lost its store votes again only when later members
+ * include its new one (rule S10).
  */
 final class LogFormationCheck {
 
@@ -22,9 +22,6 @@ final class LogFormationCheck {
     /** By the acceptor that noted, also with stores that it lost, and the one whose storage id was noted. */
     private final List<List<Set<StorageId>>> noted;
     private final StorageId[] voters;
-    /** By acceptor: the storage ids that were admitted after the first. */
-    private final List<Set<StorageId>> admitted;
-    private final int answersNeeded;
     private LogId log = LogId.UNKNOWN;
     private final Set<LogId> lost = new HashSet<>();
 
@@ -32,8 +29,6 @@ final class LogFormationCheck {
     LogFormationCheck(Quorums quorums, int ids, Checks checks) {
         this.checks = checks;
         int acceptors = quorums.acceptors();
-        this.answersNeeded = Math.max(acceptors - quorums.phase1() + 1, (acceptors + 1) / 2);
-        this.admitted = sets(ids);
         this.noted = IntStream.range(0, acceptors)
                 .mapToObj(_ -> sets(ids))
                 .toList();
@@ -104,37 +99,11 @@ final class LogFormationCheck {
                 log);
     }
 
-    /** An acceptor is admitted to rejoin the log. */
-    void admitted(int acceptor, StorageId own, LogId rejoined) {
-        checks.that(log.equals(rejoined), "S10", "acceptor %d rejoins log %s, but log %s is formed", acceptor, rejoined,
-                log);
-        int answers = 0;
-        for (int other = 0; other < noted.size(); other++) {
-            answers += other != acceptor && noted.get(other).get(acceptor).contains(own) ? 1 : 0;
-        }
-        checks.that(
-                answers >= answersNeeded,
-                "S10",
-                "acceptor %d rejoins as %s, which %d others have noted; it needs %d",
-                acceptor,
-                own,
-                answers,
-                answersNeeded);
-        admitted.get(acceptor).add(own);
-    }
-
-    /** An acceptor that may vote takes another storage id; it has forgotten nothing. */
-    void renamed(int acceptor, StorageId own) {
-        admitted.get(acceptor).add(own);
-    }
-
     /** An acceptor sends something that only one that votes may send. */
     void voted(int acceptor, StorageId own, boolean added) {
         checks.that(
                 added || !voters[acceptor].isKnown()
-                        || voters[acceptor].equals(own)
-                        || (admitted.get(acceptor).contains(own)
-                                && own.generation() > voters[acceptor].generation()),
+                        || voters[acceptor].equals(own),
                 "S10",
                 "acceptor %d votes under storage id %s after it did under %s",
                 acceptor,

@@ -8,23 +8,19 @@ import java.util.List;
 /** The decided log, what it delivers by the rules of sessions, and what users know of it. */
 public final class LogMirror {
 
-    private final Quorums quorums;
-    private final Checks checks;
-    private DecidedLog decided;
+    private final DecidedLog decided;
     private final SubmittedValues submitted;
     private ReferenceSessions sessions = new ReferenceSessions();
     private final List<List<ReferenceSessions.Delivery>> deliveries = new ArrayList<>();
 
     public LogMirror(Quorums quorums, Checks checks) {
-        this.quorums = quorums;
-        this.checks = checks;
         this.decided = new DecidedLog(quorums, checks);
         this.submitted = new SubmittedValues(checks);
     }
 
     /** Another log begins. */
     void startAnew() {
-        decided = new DecidedLog(quorums, checks);
+        decided.continueAfter(0);
         sessions = new ReferenceSessions();
         deliveries.clear();
     }

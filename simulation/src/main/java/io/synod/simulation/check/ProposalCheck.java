@@ -1,7 +1,6 @@
 package io.synod.simulation.check;
 
 import io.synod.protocol.Ballot;
-import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.message.Accept;
 import io.synod.protocol.message.AcceptedEntry;
@@ -16,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks what one incarnation of a proposer proposes against the promises that it was given (rule S4): the pages of some
  * phase-1 quorum must cover the instance, and the batch must be that of the highest ballot they report, or may be any if they
- * report none. Nothing may be proposed at or below a trim point that a page named. No member of the quorum may know a later
- * storage id of another member than the one that promised (S10).
+ * report none. Nothing may be proposed at or below a trim point that a page named. Only the stores count that decide the instance (M5).
  */
 public final class ProposalCheck {
 
@@ -97,7 +95,7 @@ public final class ProposalCheck {
         Membership deciding = members == null ? null : members.at(instance);
         Map<Integer, @Nullable AcceptedEntry> reports = new LinkedHashMap<>();
         for (int acceptor = 0; acceptor < pages.size(); acceptor++) {
-            report(acceptor, instance, deciding, reports);
+            report(acceptor, instance, reports);
         }
         checks.that(
                 isAllowed(reports, deciding, checksum),
@@ -111,12 +109,11 @@ public final class ProposalCheck {
     }
 
     /** Adds what an acceptor's pages report of an instance, null for nothing accepted; adds nothing if none covers it. */
-    private void report(int acceptor, long instance, @Nullable Membership deciding,
-            Map<Integer, @Nullable AcceptedEntry> reports) {
+    private void report(int acceptor, long instance, Map<Integer, @Nullable AcceptedEntry> reports) {
         boolean covered = false;
         AcceptedEntry highest = null;
         for (PromisePage page : pages.get(acceptor)) {
-            boolean counts = deciding == null || deciding.names(acceptor, page.storageId());
+            boolean counts = members == null || members.votes(acceptor, page.storageId(), instance);
             if (counts && page.from() <= instance && instance <= page.through()) {
                 covered = true;
                 for (AcceptedEntry entry : page.entries()) {
@@ -147,45 +144,11 @@ public final class ProposalCheck {
         return false;
     }
 
-    /** Whether a phase-1 quorum, of which none contradicts another, reports nothing above a ballot. */
+    /** Whether a phase-1 quorum reports nothing above a ballot. */
     private boolean isQuorum(Map<Integer, @Nullable AcceptedEntry> reports, @Nullable Membership deciding,
             Ballot highest) {
-        List<Integer> low = new ArrayList<>();
-        reports.forEach((acceptor, report) -> {
-            if (report == null || !report.ballot().isAbove(highest)) {
-                low.add(acceptor);
-            }
-        });
-        if (deciding != null) {
-            return low.size() >= deciding.quorums().phase1();
-        }
-        for (int subset = 0; subset < 1 << low.size(); subset++) {
-            List<Integer> quorum = new ArrayList<>();
-            for (int i = 0; i < low.size(); i++) {
-                if ((subset & 1 << i) != 0) {
-                    quorum.add(low.get(i));
-                }
-            }
-            if (quorum.size() == phase1
-                    && quorum.stream()
-                            .noneMatch(a -> quorum.stream().anyMatch(b -> !a.equals(b) && contradicts(b, a)))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Whether each page of an acceptor names a later storage id of another one than that under which the other promised. */
-    private boolean contradicts(int by, int acceptor) {
-        for (PromisePage page : pages.get(by)) {
-            for (PromisePage own : pages.get(acceptor)) {
-                StorageId promised = own.storageIds().get(acceptor);
-                StorageId named = page.storageIds().get(acceptor);
-                if (named.equals(promised) || named.generation() < promised.generation()) {
-                    return false;
-                }
-            }
-        }
-        return true;
+        long low = reports.values().stream().filter(report -> report == null || !report.ballot().isAbove(highest))
+                .count();
+        return low >= (deciding == null ? phase1 : deciding.quorums().phase1());
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sees what learners say to one incarnation of an acceptor, and that it trims only what the trim quorum of them has reported, or
- * the smaller one where it is nearly full (rule S9).
+ * the smaller one where it is nearly full or members have changed (rule S9).
  */
 public final class TrimCheck {
 
@@ -50,6 +50,9 @@ public final class TrimCheck {
     /** Those of the membership before, whom acceptors hear too. */
     private Ids former;
     private int quorum;
+    /** The last instance that former members decided. */
+    private long lastOfFormer;
+
     private long trimPoint;
     private long highest;
     /** At least what it stores: what it trimmed is not taken off. */
@@ -86,6 +89,7 @@ public final class TrimCheck {
         learners = newest.layout().learnerIds();
         former = before == null ? learners : before.layout().learnerIds();
         quorum = newest.trimQuorum();
+        lastOfFormer = memberships.start() - 1;
         Ids stay = Ids.of(newest.learners().stream()
                 .filter(learner -> before != null && before.learners().contains(learner)).map(Member::id).toList());
         for (int learner = 0; learner < reports.length; learner++) {
@@ -135,7 +139,7 @@ public final class TrimCheck {
     }
 
     /** The acceptor records a write. */
-    public void wrote(AcceptorWrite write) {
+    public void wrote(AcceptorWrite write, long nowNanos) {
         switch (write) {
             case AcceptorWrite.BatchAccepted accepted -> {
                 highest = Math.max(highest, accepted.instance());
@@ -143,18 +147,18 @@ public final class TrimCheck {
             }
             case AcceptorWrite.TrimAdvanced(long point) -> {
                 if (point != limits.takenOver()) {
-                    check(point);
+                    check(point, nowNanos);
                 }
                 trimPoint = point;
             }
-            case AcceptorWrite.TrimAdopted(long point) -> trimPoint = point;
             default -> {
                 // Nothing else changes what may be trimmed.
             }
         }
     }
 
-    private void check(long point) {
+    private void check(long point, long nowNanos) {
+        int heard = 0;
         int durable = 0;
         int waitedFor = 0;
         for (int learner = 0; learner < learners.end(); learner++) {
@@ -162,11 +166,13 @@ public final class TrimCheck {
                 continue;
             }
             Report report = reports[learner];
+            heard += nowNanos - seenNanos[learner] < limits.leaseNanos() ? 1 : 0;
             waitedFor += excluded[learner] ? 0 : 1;
             durable += !excluded[learner] && report != null && report.held() >= point ? 1 : 0;
         }
         boolean nearlyFull = highest - trimPoint > limits.instancesMax() * 0.75 || bytes > limits.bytesMax() * 0.75;
-        int needed = nearlyFull ? Math.min(limits.min(), quorum) : quorum;
+        int needed = nearlyFull ? limits.min()
+                : Math.max(limits.min(), point <= lastOfFormer ? Math.min(quorum, heard) : quorum);
         if (durable < Math.max(1, Math.min(needed, waitedFor))) {
             throw Failure.safety("S9",
                     "%s trims to %d, which is durable at %d of the %d learners that it waits for; %d are needed (it is %s full)",

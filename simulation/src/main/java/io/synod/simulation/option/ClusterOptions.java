@@ -71,7 +71,8 @@ public record ClusterOptions(
         boolean small = mix == Mix.CRASHES || mix == Mix.FORMING || mix == Mix.DUELS;
         boolean rejoins = mix == Mix.REJOINS;
         boolean restless = mix == Mix.DUELS || mix == Mix.LEFTOVERS || rejoins;
-        boolean replicas = mix == Mix.MEMBERS ? random.fork("replicas").chance(0.25)
+        boolean changes = mix == Mix.MEMBERS || mix == Mix.OPERATIONS;
+        boolean replicas = changes ? random.fork("replicas").chance(0.25)
                 : !small && mix != Mix.LEFTOVERS && !rejoins && random.chance(0.15);
         int acceptors = small ? random.between(2, 3) : random.pick(1, 2, 3, 3, 3, 3, 4, 5, 5);
         if (mix == Mix.ELECTIONS || mix == Mix.TRIMMING || mix == Mix.DUELS || mix == Mix.FULL
@@ -91,7 +92,7 @@ public record ClusterOptions(
             case LEFTOVERS -> 3;
             case CRASHES, DUELS -> 2;
             case REJOINS -> random.between(2, 3);
-            case BROAD, FULL, MEMBERS, RECOVERIES, SESSIONS, STORES, TIGHT -> random.pick(1, 2, 2, 3);
+            case BROAD, FULL, MEMBERS, OPERATIONS, RECOVERIES, SESSIONS, STORES, TIGHT -> random.pick(1, 2, 2, 3);
         };
         int learners = mix == Mix.FORMING ? 1 : random.between(mix == Mix.FULL || mix == Mix.STORES ? 2 : 1, 3);
         ClusterLayout layout = replicas
@@ -104,7 +105,7 @@ public record ClusterOptions(
                 drawQuorums(random, acceptors, mix),
                 mix == Mix.SESSIONS ? random.between(2, 3) : random.between(1, 3),
                 mix == Mix.FORMING
-                        || (mix != Mix.CRASHES && mix != Mix.FULL && mix != Mix.MEMBERS && (rejoins || !restless)
+                        || (mix != Mix.CRASHES && mix != Mix.FULL && !changes && (rejoins || !restless)
                                 && random.chance(0.4)),
                 random.pick(ProtocolLimits.DATAGRAM_BYTES_MIN, 1_472, 1_472, 8_972, ProtocolLimits.DATAGRAM_BYTES_MAX),
                 random.pick(1_024, 20_000, 100_000),
@@ -118,7 +119,7 @@ public record ClusterOptions(
                 random.pick(1, 1, 1, 2),
                 (int) random.logBetween(1, 64),
                 restless ? 1 : mix == Mix.SESSIONS ? random.pick(1, 1, 4) : random.pick(1, 4, 1_000, 1_000),
-                restless ? 100 : mix == Mix.MEMBERS ? random.pick(1, 4, 16) : random.pick(1, 8, 100, 100),
+                restless ? 100 : changes ? random.pick(1, 4, 16) : random.pick(1, 8, 100, 100),
                 random.chance(0.9) && mix != Mix.FULL ? 1 << 20 : (int) random.logBetween(64, 1_000),
                 random.pick(8, 64, 1_024, 8_192),
                 random.chance(0.7) ? layout.learnerMajority() : random.between(1, layout.learners()),
@@ -127,7 +128,7 @@ public record ClusterOptions(
                 mix == Mix.FULL || random.fork("all trim").chance(0.7),
                 random.between(0L, 50L),
                 mix == Mix.TIGHT,
-                random.chance(0.3) && mix != Mix.FULL && mix != Mix.STORES,
+                random.chance(0.3) && mix != Mix.FULL && mix != Mix.STORES && mix != Mix.OPERATIONS,
                 mix == Mix.FULL ? 0 : excludeNanos(random.fork("exclude")),
                 random.logBetween(5L, 500L),
                 random.fork("sealed").chance(0.2));
@@ -147,7 +148,7 @@ public record ClusterOptions(
         if (mix == Mix.REJOINS) {
             // Otherwise no acceptor can rejoin.
             int phase1 = random.between(2, acceptors - 1);
-            return new Quorums(acceptors, phase1, random.between(acceptors - phase1 + 1, acceptors));
+            return new Quorums(acceptors, phase1, random.between(acceptors - phase1 + 1, acceptors - 1));
         }
         int phase2 = random.between(1, acceptors);
         return new Quorums(acceptors, random.between(acceptors - phase2 + 1, acceptors), phase2);

@@ -10,7 +10,8 @@ import io.synod.simulation.random.SeededRandom;
  * @param otherCrashNanosMean between crashes of some learner or client
  * @param restartNanosMax how long a crashed node stays down at most
  * @param crashInCommit how likely an acceptor crashes while a commit is under way
- * @param forgetfulMax how many acceptors may have forgotten what they knew at a time
+ * @param forgetfulMax how many members may have forgotten what they knew at a time; if fewer than all, never so many
+ *     that the others have no quorum
  * @param wipe how likely a crash also destroys the acceptor's store
  * @param rejoinNanosMean how long after an acceptor came to stay out an operator tells it to rejoin, on average
  * @param partitionNanosMean between partitions
@@ -50,8 +51,6 @@ public record FaultOptions(
         boolean calm = mix == Mix.BROAD && random.chance(0.15);
         boolean crashes = mix == Mix.CRASHES || mix == Mix.FORMING;
         boolean duels = mix == Mix.DUELS || mix == Mix.LEFTOVERS || mix == Mix.REJOINS;
-        int quorum = Math.max(cluster.quorums().phase1(), cluster.quorums().phase2());
-        int spare = cluster.quorums().acceptors() - quorum;
         boolean halting = mix == Mix.FORMING || (mix == Mix.BROAD && random.chance(0.25));
         return new FaultOptions(
                 duels
@@ -70,8 +69,8 @@ public record FaultOptions(
                         ? random.logBetween(SECOND / 500, SECOND / 10)
                         : random.logBetween(SECOND / 100, duels ? SECOND / 4 : 5 * SECOND),
                 crashes ? 0.02 : random.pick(0.0, 0.0, 0.001, 0.005),
-                halting ? cluster.quorums().acceptors() : mix == Mix.FULL || mix == Mix.MEMBERS ? 0 : spare,
-                mix == Mix.REJOINS ? 0.5 : mix == Mix.FULL || mix == Mix.MEMBERS ? 0 : 0.1,
+                halting ? cluster.quorums().acceptors() : mix == Mix.FULL ? 0 : cluster.quorums().acceptors() - 1,
+                mix == Mix.REJOINS || mix == Mix.OPERATIONS ? 0.5 : mix == Mix.FULL ? 0 : 0.1,
                 rejoin(random.fork("rejoin"), mix),
                 duels || mix == Mix.ELECTIONS
                         ? random.between(SECOND / 2, 4 * SECOND)
@@ -95,7 +94,7 @@ public record FaultOptions(
         if (mix == Mix.REJOINS) {
             return random.logBetween(SECOND / 1_000, SECOND / 10);
         }
-        return random.chance(0.5) && mix != Mix.MEMBERS ? random.logBetween(SECOND / 100, 5 * SECOND) : 0;
+        return random.chance(0.5) || mix == Mix.OPERATIONS ? random.logBetween(SECOND / 100, 5 * SECOND) : 0;
     }
 
     private static long learnerDamage(SeededRandom random, boolean calm, Mix mix, int learners) {

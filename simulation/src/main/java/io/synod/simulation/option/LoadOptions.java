@@ -47,10 +47,10 @@ public record LoadOptions(
                 random.between(5, 60) * 1_000_000_000L,
                 random.chance(0.5) ? Long.MAX_VALUE : random.logBetween(20_000_000, 5_000_000_000L),
                 random.chance(0.4) ? random.pick(0.1, 0.5, 0.9) : 0,
-                readNanosMean(random.fork("reads")));
+                readNanosMean(random.fork("reads"), mix));
     }
 
-    private static long readNanosMean(SeededRandom random) {
-        return random.chance(0.5) ? random.logBetween(2_000_000, 2_000_000_000) : 0;
+    private static long readNanosMean(SeededRandom random, Mix mix) {
+        return random.chance(0.5) || mix == Mix.OPERATIONS ? random.logBetween(2_000_000, 2_000_000_000) : 0;
     }
 }

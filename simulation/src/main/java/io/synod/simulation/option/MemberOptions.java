@@ -1,44 +1,50 @@
 package io.synod.simulation.option;
 
-import io.synod.protocol.Quorums;
 import io.synod.simulation.random.SeededRandom;
 
 /**
- * How the members of the cluster change.
+ * What operators do to the cluster. Each operation is drawn on its own, and none waits for another.
  *
  * @param spares how many acceptors run beside the first members, to be added
  * @param spareLearners how many learners do; in a cluster of replicas those of the same nodes
  * @param changeNanosMean the mean time between two looks at whether something can be changed; 0 if nobody looks
  * @param distance how many instances after the one in which they are decided members take over
  * @param recoveryNanosMean the mean time between two losses of all acceptors' stores, after each of which another log continues from what
- *     learners have; 0 for never
+ *     learners or a backup have; 0 for never
+ * @param upgradeNanos when nodes begin to be restarted with a build that speaks the next protocol level; 0 for never
+ * @param mistakeShare how often, of 1, an operator makes a mistake
  */
-public record MemberOptions(int spares, int spareLearners, long changeNanosMean, int distance, long recoveryNanosMean) {
+public record MemberOptions(int spares, int spareLearners, long changeNanosMean, int distance, long recoveryNanosMean,
+        long upgradeNanos, double mistakeShare) {
 
     public static final MemberOptions NONE = new MemberOptions(0, 0, 0, 1);
 
     private static final long SECOND = 1_000_000_000L;
+    private static final int ACCEPTORS_MAX = 5;
 
-    /** Without recoveries. */
+    /** With changes of members alone. */
     public MemberOptions(int spares, int spareLearners, long changeNanosMean, int distance) {
-        this(spares, spareLearners, changeNanosMean, distance, 0);
-    }
-
-    /** What learners keep in memory alone can be continued by no other log. */
-    MemberOptions withRecoveries(SeededRandom random, ClusterOptions cluster) {
-        return new MemberOptions(spares, spareLearners, changeNanosMean, distance,
-                cluster.learnerMemory() ? 0 : random.between(2 * SECOND, 10 * SECOND));
+        this(spares, spareLearners, changeNanosMean, distance, 0, 0, 0);
     }
 
     static MemberOptions draw(SeededRandom random, Mix mix, ClusterOptions cluster) {
-        if (mix != Mix.MEMBERS) {
-            return NONE;
-        }
-        int most = Math.min(5, Quorums.ACCEPTORS_MAX);
-        int spares = random.between(1, Math.max(1, most - cluster.layout().acceptors() + 1));
+        boolean changes = isDrawn(random.fork("changes"), mix, Mix.MEMBERS, mix == Mix.RECOVERIES ? 0.5 : 0.3);
+        // What learners keep in memory alone can be continued by no other log.
+        boolean recovers = isDrawn(random.fork("recovers"), mix, Mix.RECOVERIES, 0.15) && !cluster.learnerMemory();
+        boolean upgrades = isDrawn(random.fork("upgrades"), mix, Mix.OPERATIONS, 0.15);
+        int spares = changes ? random.between(1, Math.max(1, ACCEPTORS_MAX - cluster.layout().acceptors() + 1)) : 0;
         return new MemberOptions(spares,
-                cluster.layout().replicas() ? spares : random.fork("learners").between(0, 2),
-                random.between(SECOND / 10, SECOND),
-                cluster.inFlightMax() + random.pick(0, 1, 20));
+                cluster.layout().replicas() || !changes ? spares : random.fork("learners").between(0, 2),
+                changes ? random.between(SECOND / 10, SECOND) : 0,
+                cluster.inFlightMax() + random.pick(0, 1, 20),
+                recovers ? random.between(2 * SECOND, mix == Mix.RECOVERIES ? 10 * SECOND : 30 * SECOND) : 0,
+                upgrades ? random.between(SECOND, 15 * SECOND) : 0,
+                random.pick(0.0, 0.2, 0.5));
+    }
+
+    /** An operation is in every run of its own mix, and in a share of the runs of those mixes that have everything. */
+    private static boolean isDrawn(SeededRandom random, Mix mix, Mix own, double share) {
+        return mix == own || mix == Mix.OPERATIONS
+                || ((mix == Mix.BROAD || mix == Mix.RECOVERIES) && random.chance(share));
     }
 }

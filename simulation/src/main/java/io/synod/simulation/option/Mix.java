@@ -2,7 +2,7 @@ package io.synod.simulation.option;
 
 /** Which part of the space of options seeds are drawn from. */
 public enum Mix {
-    /** Everything, each option on its own; in a tenth of the seeds as {@link #MEMBERS}. */
+    /** Everything, each fault and each operation on its own; in a tenth of the seeds as {@link #OPERATIONS}. */
     BROAD,
     /** Small clusters with few instances whose nodes crash and restart often. */
     CRASHES,
@@ -21,6 +21,8 @@ public enum Mix {
     LEFTOVERS,
     /** Nodes that are added, removed and replaced all the time, while leaders change; in a quarter of the seeds these are replicas. */
     MEMBERS,
+    /** All operations in every run: changes of members, rejoins, recoveries, restores, an upgrade, exclusions and reads. */
+    OPERATIONS,
     /** All acceptors lose their stores, again and again, and another log continues from what learners have; all else as in the broad mix. */
     RECOVERIES,
     /** Acceptors that often forget what they knew and are told to rejoin, while leaders change often. */

@@ -35,14 +35,12 @@ public record Options(
         SeededRandom random = new SeededRandom(seed).fork("options").fork(mix.name());
         // Sometimes minutes, so that datagrams replayed very late meet a cluster that has moved on.
         long faultyNanos = mix == Mix.BROAD && random.chance(0.03) ? 240 * SECOND : random.between(25, 45) * SECOND;
-        // Members change in some of all clusters.
         Mix drawn = switch (mix) {
-            case BROAD -> random.fork("mix").chance(0.1) ? Mix.MEMBERS : mix;
-            case RECOVERIES -> random.fork("mix").nextBoolean() ? Mix.MEMBERS : Mix.BROAD;
+            case BROAD -> random.fork("mix").chance(0.1) ? Mix.OPERATIONS : mix;
+            case RECOVERIES -> Mix.BROAD;
             default -> mix;
         };
         ClusterOptions cluster = ClusterOptions.draw(random.fork("cluster"), drawn);
-        MemberOptions members = MemberOptions.draw(random.fork("members"), drawn, cluster);
         return new Options(
                 seed,
                 mix,
@@ -53,7 +51,7 @@ public record Options(
                 FaultOptions.draw(random.fork("faults"), drawn, cluster),
                 LearnerFaultOptions.draw(random.fork("learner faults"), drawn, cluster),
                 LoadOptions.draw(random.fork("load"), drawn, cluster),
-                mix == Mix.RECOVERIES ? members.withRecoveries(random.fork("recoveries"), cluster) : members);
+                MemberOptions.draw(random.fork("members"), mix == Mix.RECOVERIES ? mix : drawn, cluster));
     }
 
     /** Returns the options as text for a reader. */

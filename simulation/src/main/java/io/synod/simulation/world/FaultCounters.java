@@ -28,6 +28,9 @@ public final class FaultCounters {
     public long wrongBatches;
     public long memberChanges;
     public long recoveries;
+    public long restores;
+    public long upgrades;
+    public long mistakes;
 
     /** All of them together. */
     public long total() {
@@ -67,6 +70,9 @@ public final class FaultCounters {
         wrongBatches += other.wrongBatches;
         memberChanges += other.memberChanges;
         recoveries += other.recoveries;
+        restores += other.restores;
+        upgrades += other.upgrades;
+        mistakes += other.mistakes;
     }
 
     @Override
@@ -79,6 +85,7 @@ public final class FaultCounters {
                 + slowDisks + " slow disks, " + failedCommits + " failed commits, " + damagedLearners
                 + " damaged learners, " + fullLearners + " full, " + failedLearners + " failed, " + misledLearners
                 + " on another log, " + wrongBatches + " wrong batches given, " + memberChanges
-                + " changes of members, " + recoveries + " recoveries";
+                + " changes of members, " + recoveries + " recoveries (" + restores + " from a backup), "
+                + upgrades + " upgrades, " + mistakes + " mistakes of operators";
     }
 }

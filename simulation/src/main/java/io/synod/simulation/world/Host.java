@@ -2,6 +2,8 @@ package io.synod.simulation.world;
 
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
+import io.synod.protocol.membership.Membership;
+import io.synod.protocol.membership.Memberships;
 import io.synod.role.Output;
 import io.synod.role.Write;
 import io.synod.runtime.DatagramSink;
@@ -13,7 +15,9 @@ import io.synod.simulation.random.SeededRandom;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +41,9 @@ public final class Host implements Storage, DatagramSink, OutputSink {
         void committing(Host host, long nanos);
     }
 
+    /** An address where nobody is. Any other is that of the node which it is given for. */
+    public static final String NOWHERE = "mistyped:1";
+
     private static final int DATAGRAMS_A_ROUND_MAX = 256;
     private static final long RECEIVE_BUFFER_BYTES_MAX = 1 << 20;
     /** A node that is due at once, again and again, gets its next round no sooner than this. */
@@ -54,6 +61,9 @@ public final class Host implements Storage, DatagramSink, OutputSink {
     private final HostObserver observer;
     private final ArrayDeque<Packet> inbox = new ArrayDeque<>();
     private final ArrayDeque<LoopTask> tasks = new ArrayDeque<>();
+    /** The nodes whose datagrams go, as the running node was told, to an address where nobody is. */
+    private final Set<NodeId> misaddressed = new HashSet<>();
+
     private long inboxBytes;
     private @Nullable Node node;
     private long starts;
@@ -152,6 +162,7 @@ public final class Host implements Storage, DatagramSink, OutputSink {
     /** Starts a node. */
     public void start(Node started) {
         starts++;
+        misaddressed.clear();
         commitFailed = false;
         node = started;
         started.start(localNanos());
@@ -268,12 +279,31 @@ public final class Host implements Storage, DatagramSink, OutputSink {
     public void send(NodeId to, @Nullable SocketAddress learned, ByteBuffer datagram) {
         observer.sent(this, to, datagram.duplicate());
         int target = learned instanceof SimAddress address ? address.host() : environment.hostOf(to);
-        if (target < 0) {
+        if (target < 0 || (learned == null && misaddressed.contains(to))) {
             return;
         }
         byte[] bytes = new byte[datagram.remaining()];
         datagram.get(bytes);
         environment.send(new Packet(new SimAddress(index, moves), target, bytes, true));
+    }
+
+    @Override
+    public void use(Memberships memberships) {
+        Membership newest = memberships.newest();
+        for (NodeId member : newest.nodes()) {
+            if (!newest.addressOf(member).isEmpty()) {
+                expect(member, newest.addressOf(member));
+            }
+        }
+    }
+
+    @Override
+    public void expect(NodeId other, String address) {
+        if (address.equals(NOWHERE)) {
+            misaddressed.add(other);
+        } else {
+            misaddressed.remove(other);
+        }
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
+import io.synod.protocol.Quorums;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.message.Accept;
 import io.synod.protocol.message.AcceptedEntry;
@@ -80,15 +81,20 @@ class ProposalCheckTests {
         assertThatThrownBy(() -> check.proposed(new Accept(OWN, 5, B))).hasMessageStartingWith("S5");
     }
 
-    /** S10: acceptor 1 knows a later storage id of acceptor 0 than the one that promised. */
+    /** Rule M5: acceptor 0 has lost the store that formed the log. */
     @Test
-    void aPromiseUnderAnEarlierStorageIdIsInNoQuorumWithAnAcceptorThatKnowsTheLaterOne() {
-        check.received(0, naming(STORAGE_IDS));
-        check.received(1, naming(List.of(new StorageId(2, 9), STORAGE_IDS.get(1), STORAGE_IDS.get(2))));
-        assertRefused(5, A);
+    void aPromiseOfAnotherStoreThanTheMembersIsInNoQuorum() {
+        DecidedMembers members = new DecidedMembers(Quorums.majority(3));
+        for (int acceptor = 0; acceptor < 3; acceptor++) {
+            members.formed(acceptor, STORAGE_IDS.get(acceptor));
+        }
+        ProposalCheck ofMembers = new ProposalCheck("proposer-0", 3, 2, members, new Checks());
+        ofMembers.received(0, of(new StorageId(1, 9)));
+        ofMembers.received(1, of(STORAGE_IDS.get(1)));
+        assertThatThrownBy(() -> ofMembers.proposed(new Accept(OWN, 5, A))).hasMessageStartingWith("S4");
 
-        check.received(2, naming(STORAGE_IDS));
-        assertAllowed(5, A);
+        ofMembers.received(2, of(STORAGE_IDS.get(2)));
+        assertThatCode(() -> ofMembers.proposed(new Accept(OWN, 5, A))).doesNotThrowAnyException();
     }
 
     private void assertAllowed(long instance, Bytes batch) {
@@ -104,8 +110,7 @@ class ProposalCheckTests {
                 STORAGE_IDS);
     }
 
-    private static PromisePage naming(List<StorageId> storageIds) {
-        return new PromisePage(OWN, 1, PromisePage.NOTHING_ABOVE, List.of(), 0, 0, new LogId(1), new StorageId(1, 9),
-                storageIds);
+    private static PromisePage of(StorageId store) {
+        return new PromisePage(OWN, 1, PromisePage.NOTHING_ABOVE, List.of(), 0, 0, new LogId(1), store, STORAGE_IDS);
     }
 }

@@ -1,0 +1,78 @@
+package io.synod.simulation.check;
+
+import io.synod.protocol.NodeId;
+import io.synod.protocol.Quorums;
+import io.synod.protocol.membership.Memberships;
+import io.synod.protocol.message.ReadAnswer;
+import io.synod.protocol.message.ReadQuestion;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sees the answers that one incarnation of a learner is given to its read questions. Once it has delivered all that
+ * enough acceptors have named, it must serve the reads, whatever a further acceptor has named (rule M11).
+ */
+public final class ReadCheck {
+
+    private final NodeId self;
+
+    /** By acceptor: the lowest instance that it has named in an answer to the question that is under way. */
+    private final Map<Integer, Long> answers = new HashMap<>();
+
+    private @Nullable Memberships memberships;
+    private @Nullable ReadQuestion question;
+
+    public ReadCheck(NodeId self) {
+        this.self = self;
+    }
+
+    /** The learner asks again among other members, so what it was told counts no more. */
+    public void use(Memberships newMemberships) {
+        memberships = newMemberships;
+        question = null;
+    }
+
+    /** The learner sends a question, perhaps again. */
+    public void asked(ReadQuestion sent) {
+        if (!sent.equals(question)) {
+            question = sent;
+            answers.clear();
+        }
+    }
+
+    /** The learner is given an answer. */
+    public void answered(int acceptor, ReadAnswer answer) {
+        if (question != null && memberships != null && answer.number() == question.number()
+                && answer.logId().equals(question.logId())
+                && memberships.newest().names(acceptor, answer.storageId())) {
+            answers.merge(acceptor, answer.highest(), Math::min);
+        }
+    }
+
+    /** The learner serves the reads of a question. */
+    public void served(long number) {
+        if (question != null && question.number() == number) {
+            question = null;
+        }
+    }
+
+    /** Whether a question is under way. */
+    public boolean isAsking() {
+        return question != null;
+    }
+
+    /** A round of a learner that has not stopped is over. */
+    public void roundEnded(long delivered) {
+        if (question == null || memberships == null || delivered < memberships.start() - 1) {
+            return;
+        }
+        Quorums quorums = memberships.newest().quorums();
+        long reached = answers.values().stream().filter(highest -> highest <= delivered).count();
+        if (reached > quorums.acceptors() - quorums.phase2()) {
+            throw Failure.liveness("M11: %s has delivered up to %d and lets reads wait, though acceptors named %s",
+                    self,
+                    delivered, answers);
+        }
+    }
+}
