@@ -37,6 +37,15 @@ public final class StoreFiles {
         sync(directory, StandardOpenOption.READ);
     }
 
+    /** Makes a directory and all in it durable. */
+    public static void syncTree(Path directory) throws IOException {
+        try (Stream<Path> walk = Files.walk(directory)) {
+            for (Path path : walk.toList()) {
+                sync(path, StandardOpenOption.READ);
+            }
+        }
+    }
+
     private static void sync(Path path, StandardOpenOption option) throws IOException {
         try (FileChannel channel = FileChannel.open(path, option)) {
             channel.force(true);

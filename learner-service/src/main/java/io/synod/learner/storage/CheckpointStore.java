@@ -44,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CheckpointStore {
 
+    /** What the checkpoints' directory is called in a learner's data directory. */
+    public static final String DIRECTORY = "checkpoints";
+
     private static final int FORMAT = 1;
     private static final int HEADER_BYTES = 2 * Integer.BYTES + 3 * Long.BYTES;
     private static final int CRC_BYTES = Long.BYTES;
@@ -325,7 +328,29 @@ public final class CheckpointStore {
      * @throws IOException if it cannot be read, or is damaged
      */
     public void writeTo(Checkpoint checkpoint, OutputStream target) throws IOException {
-        Path file = file(checkpoint.name(), checkpoint.instance());
+        writeTo(file(checkpoint.name(), checkpoint.instance()), checkpoint, target);
+    }
+
+    /** Returns the files of all checkpoints in a directory; none if the directory is missing. */
+    static List<Path> filesIn(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
+        }
+    }
+
+    /**
+     * Reads the whole file of a checkpoint.
+     *
+     * @throws IOException if it cannot be read, or is damaged
+     */
+    static void requireReadable(Path file) throws IOException {
+        writeTo(file, head(file).checkpoint(), OutputStream.nullOutputStream());
+    }
+
+    private static void writeTo(Path file, Checkpoint checkpoint, OutputStream target) throws IOException {
         CRC32C crc = new CRC32C();
         try (DataInputStream in = open(file, crc)) {
             in.skipNBytes(HEADER_BYTES - Integer.BYTES);

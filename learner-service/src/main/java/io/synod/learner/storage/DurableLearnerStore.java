@@ -111,7 +111,7 @@ public final class DurableLearnerStore implements LearnerStore {
      * @param wallMillis the time in milliseconds since 1970, by which the age of what is kept is told
      * @param commitNanos is given each commit's time, on the store's thread
      * @param continuation what the cluster's log takes over from former ones; null for nothing. A store of a former log is continued,
-     *     and loses what lies beyond
+     *     and what lies beyond is set aside ({@link SetAside})
      */
     public DurableLearnerStore(Path path, StoreIdentity fresh, Retention retention, LongSupplier wallMillis,
             LongConsumer commitNanos, @Nullable Continuation continuation) {
@@ -158,7 +158,7 @@ public final class DurableLearnerStore implements LearnerStore {
         records.open(engine);
         LogTable.Loaded loaded = engine.load();
         opened.requireAllRecovered(loaded.commit(), reached, marks);
-        return isContinued(loaded) ? truncated(loaded, engine) : loaded;
+        return isContinued(loaded) ? truncated(opened, loaded, engine) : loaded;
     }
 
     private boolean isContinued(LogTable.Loaded loaded) {
@@ -166,8 +166,10 @@ public final class DurableLearnerStore implements LearnerStore {
     }
 
     /** The new log has other instances after what it takes over. */
-    private LogTable.Loaded truncated(LogTable.Loaded loaded, LogTable engine) throws IOException {
-        long last = Objects.requireNonNull(continuation).lastOf(loaded.logId());
+    private LogTable.Loaded truncated(StoreDirectory opened, LogTable.Loaded loaded, LogTable engine)
+            throws IOException {
+        Continuation former = Objects.requireNonNull(continuation);
+        long last = former.lastOf(loaded.logId());
         if (loaded.last() <= last) {
             return loaded;
         }
@@ -176,6 +178,11 @@ public final class DurableLearnerStore implements LearnerStore {
                     + loaded.snapshots().firstKey() + " at the earliest, and paxos.cluster.continues names instance "
                     + last);
         }
+        Path aside = SetAside.keep(path, opened, engine, loaded, former);
+        log.warn(
+                "paxos.cluster.continues takes log {} over up to instance {}, and this learner holds it up to {}: all that it held"
+                        + " is set aside as a backup in {}, which synod restore takes. Delete it when nobody needs it",
+                loaded.logId(), last, loaded.last(), aside);
         engine.commit(loaded.commit() + 1, List.of(new LogChange.Truncated(last)));
         return new LogTable.Loaded(loaded.commit() + 1, loaded.logId(), loaded.first(), last,
                 new TreeMap<>(loaded.marks().headMap(last, true)),

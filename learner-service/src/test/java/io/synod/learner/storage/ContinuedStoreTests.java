@@ -8,10 +8,12 @@ import io.synod.learner.LearnerRecovery;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.StoreUnusableException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +35,7 @@ class ContinuedStoreTests {
     }
 
     @Test
-    void whatWasDecidedAfterTheLastInstanceTakenOverIsGoneAndTheLogHasNoNameYet() {
+    void whatWasDecidedAfterTheLastInstanceTakenOverIsCutAndTheLogHasNoNameYet() {
         List<Delivered> delivered;
         try (StoreRig rig = StoreRig.open(directory)) {
             delivered = rig.append(10, 100);
@@ -58,6 +60,88 @@ class ContinuedStoreTests {
         try (StoreRig rig = StoreRig.open(directory)) {
             assertThat(rig.recovered.logId()).as("without the property it is the former log").isEqualTo(StoreRig.LOG);
             assertThat(rig.state.position()).isEqualTo(15);
+        }
+    }
+
+    @Test
+    void whatIsCutIsSetAsideOnceAsABackupWithItsCheckpoints() throws IOException {
+        List<Delivered> delivered;
+        try (StoreRig rig = StoreRig.open(directory)) {
+            delivered = rig.append(30, 100);
+            rig.settle();
+            checkpoints(directory).put("books", rig.state.snapshot(StoreRig.LOG),
+                    new ByteArrayInputStream(new byte[7]));
+        }
+        Continuation earlier = new Continuation(new LogId(5), 3);
+        for (int start = 0; start < 2; start++) {
+            try (DurableLearnerStore store = continued(directory,
+                    new Continuation(new LogId(99), 40, new Continuation(StoreRig.LOG, 15, earlier)))) {
+                store.recover();
+            }
+        }
+
+        assertThat(setAside()).containsExactly("set-aside-000000000000f00d-30");
+        Path learner = directory.resolve(setAside().getFirst()).resolve("learner");
+        assertThat(learner.resolve("backup.properties")).content().contains("cluster=test\n", "learner=0\n",
+                "continues=000000000000f00d:30,0000000000000005:3\n");
+        assertThat(checkpoints(learner).all()).extracting(Checkpoint::instance).containsExactly(30L);
+        try (StoreRig rig = StoreRig.open(learner)) {
+            assertThat(rig.recovered.since())
+                    .containsExactlyElementsOf(delivered.stream().map(Delivered::batch).toList());
+        }
+    }
+
+    @Test
+    void nothingIsSetAsideWhereNothingIsCut() throws IOException {
+        store(30);
+        try (DurableLearnerStore store = continued(directory, 30)) {
+            store.recover();
+        }
+        assertThat(setAside()).isEmpty();
+    }
+
+    /** One start was killed within its copy, and one between its copy and the cut. */
+    @Test
+    void whatEarlierStartsLeftIsNotInTheWay() throws IOException {
+        store(30);
+        Files.createDirectories(directory.resolve("set-aside.forming/learner/store/engine"));
+        Files.createDirectories(directory.resolve("set-aside-000000000000f00d-30/learner"));
+        try (DurableLearnerStore store = continued(directory, 15)) {
+            store.recover();
+        }
+        assertThat(setAside()).containsExactly("set-aside-000000000000f00d-30", "set-aside-000000000000f00d-30-2");
+    }
+
+    @Test
+    void whatCannotBeSetAsideIsNotCut() throws IOException {
+        store(30);
+        Files.writeString(directory.resolve("checkpoints"), "no directory");
+        try (DurableLearnerStore store = continued(directory, 15)) {
+            assertThatThrownBy(store::recover).isInstanceOf(StoreUnusableException.class)
+                    .hasMessageContainingAll("cannot be set aside", "nothing was cut");
+        }
+        try (StoreRig rig = StoreRig.open(directory)) {
+            assertThat(rig.state.position()).isEqualTo(30);
+        }
+    }
+
+    private void store(int instances) {
+        try (StoreRig rig = StoreRig.open(directory)) {
+            rig.append(instances, 100);
+            rig.settle();
+        }
+    }
+
+    private static CheckpointStore checkpoints(Path learner) {
+        return new CheckpointStore(learner.resolve("checkpoints"), 2, () -> StoreRig.LOG, () -> Long.MAX_VALUE,
+                () -> 1_000, null);
+    }
+
+    private List<String> setAside() throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString()).filter(name -> name.startsWith("set-aside"))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -1,0 +1,96 @@
+package io.synod.learner.storage;
+
+import io.synod.protocol.membership.Continuation;
+import io.synod.runtime.StoreUnusableException;
+import io.synod.storage.StoreDirectory;
+import io.synod.storage.StoreFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Properties;
+
+/**
+ * Keeps all that a store holds before the end of its log is cut off, since that end may be the only copy of values that were
+ * acknowledged. The copy is {@code set-aside-LOG-INSTANCE} in the learner's data directory, and is laid out as a backup is, so that
+ * {@code synod restore} takes it. It appears whole or not at all, and shares its large files with the store by links.
+ */
+final class SetAside {
+
+    private static final String FORMING = "set-aside.forming";
+
+    private SetAside() {}
+
+    /**
+     * Makes the copy; it is durable on return.
+     *
+     * @param path the learner's data directory
+     * @param loaded what the engine holds
+     * @param continuation what the cluster's log takes over, among it a part of the store's log
+     * @return where the copy is
+     * @throws StoreUnusableException if the copy cannot be made
+     */
+    static Path keep(Path path, StoreDirectory directory, LogTable engine, LogTable.Loaded loaded,
+            Continuation continuation) {
+        Path forming = path.resolve(FORMING);
+        Path learner = forming.resolve("learner");
+        try {
+            // An earlier start that did not finish its copy has cut nothing.
+            StoreFiles.deleteTree(forming);
+            Path store = Files.createDirectories(learner.resolve("store"));
+            engine.copyTo(store.resolve(directory.engine().getFileName()));
+            directory.copyNotesTo(store);
+            linkCheckpoints(path, learner);
+            writeNote(learner, directory, whole(loaded, continuation));
+            StoreFiles.syncTree(forming);
+            Path aside = unused(path, "set-aside-" + loaded.logId() + "-" + loaded.last());
+            StoreFiles.move(forming, aside);
+            return aside;
+        } catch (IOException e) {
+            throw new StoreUnusableException("the store in " + path + " holds instances up to " + loaded.last()
+                    + ", which is more than paxos.cluster.continues takes over, and they cannot be set aside: " + e
+                    + "; nothing was cut", e);
+        }
+    }
+
+    /** The checkpoints of a former log are the first that the learner deletes. */
+    private static void linkCheckpoints(Path from, Path to) throws IOException {
+        Path checkpoints = Files.createDirectory(to.resolve(CheckpointStore.DIRECTORY));
+        for (Path file : CheckpointStore.filesIn(from.resolve(CheckpointStore.DIRECTORY))) {
+            Path target = checkpoints.resolve(file.getFileName());
+            try {
+                Files.createLink(target, file);
+            } catch (IOException | UnsupportedOperationException _) {
+                Files.copy(file, target);
+            }
+        }
+    }
+
+    /** Returns what a log would take over that continues all of the store. */
+    private static Continuation whole(LogTable.Loaded loaded, Continuation continuation) {
+        Continuation earlier = continuation.earlier();
+        return earlier == null || continuation.log().equals(loaded.logId())
+                ? new Continuation(loaded.logId(), loaded.last(), earlier)
+                : whole(loaded, earlier);
+    }
+
+    private static void writeNote(Path learner, StoreDirectory directory, Continuation whole) throws IOException {
+        Properties note = new Properties();
+        note.setProperty("cluster", directory.identity().cluster());
+        note.setProperty("learner", Integer.toString(directory.identity().id()));
+        note.setProperty("log", whole.log().toString());
+        note.setProperty("instance", Long.toString(whole.instance()));
+        try (var out = Files.newBufferedWriter(learner.resolve("backup.properties"))) {
+            note.store(out, "Set aside by the learner; synod restore reads it.");
+            // Operators copy this line, and properties would escape its colons.
+            out.write("continues=" + whole + "\n");
+        }
+    }
+
+    private static Path unused(Path path, String name) {
+        Path candidate = path.resolve(name);
+        for (int number = 2; Files.exists(candidate); number++) {
+            candidate = path.resolve(name + "-" + number);
+        }
+        return candidate;
+    }
+}
