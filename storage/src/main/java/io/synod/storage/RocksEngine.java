@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -53,6 +55,11 @@ public final class RocksEngine implements AutoCloseable {
         public static final Sizes USUAL = new Sizes(4 << 10, 16 << 20, 3);
     }
 
+    /** What an engine is opened for. */
+    private enum Purpose {
+        MAKE, USE, READ
+    }
+
     private static final int LOGS_RECYCLED = 2;
     /** Written out early while a sorted file is made, so that its end does not hold up the syncs of commits. */
     private static final long BYTES_PER_SYNC = 1 << 20;
@@ -61,7 +68,8 @@ public final class RocksEngine implements AutoCloseable {
     private static final Pattern BEFORE_A_SYNC = Pattern.compile("[Ww]hile (appending|pwrite|fallocate|open|link)");
 
     private final StoreIdentity identity;
-    private final SyncedMark mark;
+    /** Null where the engine is only read. */
+    private final @Nullable SyncedMark mark;
     private final DBOptions options;
     private final ColumnFamilyOptions familyOptions;
     private final WriteOptions synced = new WriteOptions().setSync(true);
@@ -70,11 +78,12 @@ public final class RocksEngine implements AutoCloseable {
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
     private long begun;
 
-    private RocksEngine(Path directory, StoreIdentity identity, boolean create, Sizes sizes,
-            List<byte[]> names)
+    private RocksEngine(Path directory, StoreIdentity identity, Purpose purpose, Sizes sizes, List<byte[]> names)
             throws RocksDBException, IOException {
         this.identity = identity;
-        mark = SyncedMark.open(directory.resolveSibling(SyncedMark.FILE), identity.tag());
+        boolean create = purpose == Purpose.MAKE;
+        mark = purpose == Purpose.READ ? null
+                : SyncedMark.open(directory.resolveSibling(SyncedMark.FILE), identity.tag());
         options = new DBOptions().setCreateIfMissing(create).setCreateMissingColumnFamilies(create)
                 .setErrorIfExists(create)
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery).setRecycleLogFileNum(LOGS_RECYCLED)
@@ -93,7 +102,8 @@ public final class RocksEngine implements AutoCloseable {
         descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, familyOptions));
         names.forEach(family -> descriptors.add(new ColumnFamilyDescriptor(family, familyOptions)));
         try {
-            db = RocksDB.open(options, directory.toString(), descriptors, families);
+            db = purpose == Purpose.READ ? RocksDB.openReadOnly(options, directory.toString(), descriptors, families)
+                    : RocksDB.open(options, directory.toString(), descriptors, families);
         } catch (RocksDBException e) {
             closeOptions();
             throw e;
@@ -107,7 +117,7 @@ public final class RocksEngine implements AutoCloseable {
     /** Makes an empty engine that knows whose it is, and closes it. */
     public static void make(Path directory, StoreIdentity identity, byte[]... families) throws IOException {
         loadLibrary(directory.resolveSibling("native"));
-        try (RocksEngine engine = new RocksEngine(directory, identity, true, Sizes.USUAL, List.of(families));
+        try (RocksEngine engine = new RocksEngine(directory, identity, Purpose.MAKE, Sizes.USUAL, List.of(families));
                 WriteBatch batch = new WriteBatch()) {
             engine.begin(0, batch);
             batch.put(engine.family(0), IDENTITY, record(identity));
@@ -129,8 +139,20 @@ public final class RocksEngine implements AutoCloseable {
     public static RocksEngine open(Path directory, StoreIdentity identity, Sizes sizes, byte[]... families)
             throws IOException {
         loadLibrary(directory.resolveSibling("native"));
+        return open(directory, identity, Purpose.USE, sizes, families);
+    }
+
+    /** Opens an engine that nobody uses, as {@link #open} does, but changes none of its files and takes no commits. */
+    public static RocksEngine openToRead(Path directory, StoreIdentity identity, byte[]... families)
+            throws IOException {
+        RocksDB.loadLibrary();
+        return open(directory, identity, Purpose.READ, Sizes.USUAL, families);
+    }
+
+    private static RocksEngine open(Path directory, StoreIdentity identity, Purpose purpose, Sizes sizes,
+            byte[]... families) throws IOException {
         try {
-            RocksEngine engine = new RocksEngine(directory, identity, false, sizes, List.of(families));
+            RocksEngine engine = new RocksEngine(directory, identity, purpose, sizes, List.of(families));
             engine.requireIdentity();
             return engine;
         } catch (RocksDBException e) {
@@ -192,7 +214,7 @@ public final class RocksEngine implements AutoCloseable {
     /** Makes the batch that was begun durable, all or nothing. */
     public void commit(WriteBatch batch) throws RocksDBException {
         db.write(synced, batch);
-        mark.set(begun);
+        Objects.requireNonNull(mark).set(begun);
     }
 
     /**
@@ -244,7 +266,7 @@ public final class RocksEngine implements AutoCloseable {
     /** Prepares for the end, so that the next start has less to replay. Not to be called after a commit failed. */
     public void settle() {
         flush();
-        mark.force();
+        Objects.requireNonNull(mark).force();
     }
 
     @Override
@@ -255,7 +277,9 @@ public final class RocksEngine implements AutoCloseable {
     }
 
     private void closeOptions() {
-        mark.close();
+        if (mark != null) {
+            mark.close();
+        }
         sortedFiles.close();
         synced.close();
         familyOptions.close();

@@ -38,7 +38,8 @@ public final class StoreDirectory implements AutoCloseable {
         void make(Path directory, StoreIdentity identity) throws IOException;
     }
 
-    private static final String IDENTITY = "identity.properties";
+    /** The name of the file that says whose a store is. */
+    public static final String IDENTITY = "identity.properties";
 
     private final Path path;
     private final FileChannel lockFile;

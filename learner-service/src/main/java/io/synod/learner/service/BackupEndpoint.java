@@ -3,17 +3,27 @@ package io.synod.learner.service;
 import io.synod.http.ProblemType;
 import io.synod.http.Problems;
 import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.storage.CheckpointStore;
 import io.synod.learner.storage.Checkpoints;
+import io.synod.learner.storage.CopyCheck;
 import io.synod.learner.storage.DurableLearnerStore;
 import io.synod.learner.storage.LearnerStore;
-import io.synod.storage.StoreFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
@@ -26,22 +36,24 @@ import org.springframework.http.MediaType;
 import org.springframework.util.MimeType;
 
 /**
- * {@code /actuator/backup}: copies what this learner holds, as files that a learner of a new cluster can start on. {@code POST} takes the copy,
- * by links, while the learner goes on, and lists the files; {@code GET /actuator/backup/PATH} gives one. There is one copy at a
- * time; {@code POST} with {@code {"drop": true}} drops it.
+ * {@code /actuator/backup}: copies what this learner holds, as files that a learner of a new cluster can start on. {@code POST} with
+ * {@code {"copy": NAME}} takes a copy, by links, while the learner goes on, reads all of it, and lists the files;
+ * {@code GET /actuator/backup/PATH?copy=NAME} gives one; {@code POST} with {@code {"copy": NAME, "drop": true}} drops the copy. Each
+ * caller makes up a name of its own. Callers that name no copy share one.
  */
 @Endpoint(id = "backup")
 public final class BackupEndpoint {
 
+    private static final Logger logger = LoggerFactory.getLogger(BackupEndpoint.class);
     private static final MimeType PROBLEM = MediaType.APPLICATION_PROBLEM_JSON;
-    private static final String CHECKPOINTS = "checkpoints";
 
     /**
      * A file of the copy.
      *
      * @param path below the learner's data directory
+     * @param sha256 of its bytes, in hexadecimal digits
      */
-    public record BackupFile(String path, long bytes) {}
+    public record BackupFile(String path, long bytes, String sha256) {}
 
     /**
      * A copy.
@@ -49,96 +61,140 @@ public final class BackupEndpoint {
      * @param cluster the cluster's name
      * @param learner the learner's id
      * @param log the log
-     * @param instance the last instance that is certainly in it
-     * @param continues both, then the same of former logs: what {@code paxos.cluster.continues} is to be where a log begins from it
+     * @param first the first instance in it
+     * @param instance the last instance in it
+     * @param continues log and instance, then the same of former logs: what {@code paxos.cluster.continues} is to be where a log begins
+     *     from it
      */
-    public record Backup(String cluster, int learner, String log, long instance, String continues,
+    public record Backup(String cluster, int learner, String log, long first, long instance, String continues,
             List<BackupFile> files) {}
 
     private final String cluster;
     private final int learner;
-    private final Path area;
+    private final BackupCopies copies;
     private final DeliveredLog log;
     private final LearnerStore store;
     private final Checkpoints checkpoints;
 
     /** @param directory the learner's data directory */
     BackupEndpoint(String cluster, int learner, Path directory, DeliveredLog log, LearnerStore store,
-            Checkpoints checkpoints) {
+            Checkpoints checkpoints) throws IOException {
         this.cluster = cluster;
         this.learner = learner;
-        this.area = directory.resolve("backup");
+        this.copies = new BackupCopies(directory.resolve("backup"), System::nanoTime);
         this.log = log;
         this.store = store;
         this.checkpoints = checkpoints;
-        drop();
     }
 
     /**
-     * Takes a copy in place of the former one.
+     * Takes a copy in place of the former one of its name.
      *
+     * @param copy the name: up to 64 letters, digits and hyphens
      * @param drop whether only to drop the former one
      */
     @WriteOperation
-    public synchronized WebEndpointResponse<Object> begin(@Nullable Boolean drop) {
+    public WebEndpointResponse<Object> begin(@Nullable String copy, @Nullable Boolean drop) {
+        String name = Objects.requireNonNullElse(copy, "");
+        if (!BackupCopies.isName(name)) {
+            return problem(HttpStatus.BAD_REQUEST, ProblemType.BAD_REQUEST,
+                    "copy is a name of up to 64 letters, digits and hyphens");
+        }
         if (Boolean.TRUE.equals(drop)) {
-            drop();
+            drop(name);
             return new WebEndpointResponse<>(HttpStatus.NO_CONTENT.value());
         }
-        long instance = store.stored();
         if (!(store instanceof DurableLearnerStore durable)) {
             return refused(ProblemType.NO_STORE, "this learner keeps its log in memory (paxos.learner.storage)");
         }
-        if (instance < 1) {
+        if (store.stored() < 1) {
             return refused(ProblemType.NOT_DELIVERED, "nothing is stored here yet");
         }
         if (log.isSuspect() || store.damage() != null) {
             return refused(ProblemType.DAMAGED,
                     "what this learner stored is damaged or may be wrong: take the copy of another learner");
         }
-        drop();
         try {
-            durable.copyTo(area.resolve("store"));
-            Files.createDirectories(area.resolve(CHECKPOINTS));
-            checkpoints.linkNewest(area.resolve(CHECKPOINTS));
-            return new WebEndpointResponse<>(new Backup(cluster, learner, log.logId().toString(), instance,
-                    log.continuedAfter(instance).toString(), files()));
+            return describe(name, take(name, durable));
         } catch (IOException e) {
-            drop();
+            drop(name);
             return problem(HttpStatus.SERVICE_UNAVAILABLE, ProblemType.UNAVAILABLE,
                     "the copy failed: " + e.getMessage());
         }
     }
 
-    private List<BackupFile> files() throws IOException {
-        try (Stream<Path> all = Files.walk(area)) {
-            return all.filter(Files::isRegularFile).sorted()
-                    .map(file -> new BackupFile(area.relativize(file).toString(), size(file))).toList();
-        }
+    private synchronized Path take(String name, DurableLearnerStore durable) throws IOException {
+        Path directory = copies.begin(name);
+        // The checkpoints come first, since one that is stored after the log was copied may lie beyond its end.
+        checkpoints.linkNewest(Files.createDirectory(directory.resolve(CheckpointStore.DIRECTORY)));
+        durable.copyTo(directory.resolve("store"));
+        return directory;
     }
 
-    private static long size(Path file) {
+    private WebEndpointResponse<Object> describe(String name, Path directory) throws IOException {
+        CopyCheck.Held held;
         try {
-            return Files.size(file);
+            held = CopyCheck.read(directory);
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            if (copies.use(name) == null) {
+                throw new IOException("another backup has dropped it", e);
+            }
+            drop(name);
+            logger.error("A backup was refused, since not all that is stored here can be read: {}", e.getMessage());
+            return refused(ProblemType.DAMAGED, "not all that this learner stored can be read (" + e.getMessage()
+                    + "): take the copy of another learner");
+        }
+        return new WebEndpointResponse<>(new Backup(cluster, learner, log.logId().toString(), held.first(), held.last(),
+                log.continuedAfter(held.last()).toString(), files(directory)));
+    }
+
+    private static List<BackupFile> files(Path directory) throws IOException {
+        List<BackupFile> files = new ArrayList<>();
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
+                files.add(listed(directory, file));
+            }
+        }
+        return files;
+    }
+
+    private static BackupFile listed(Path directory, Path file) throws IOException {
+        MessageDigest digest = sha256();
+        try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+            long bytes = in.transferTo(OutputStream.nullOutputStream());
+            return new BackupFile(directory.relativize(file).toString(), bytes,
+                    HexFormat.of().formatHex(digest.digest()));
         }
     }
 
-    /** Gives a file of the copy. */
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+
+    /** Gives a file of a copy. */
     @ReadOperation(produces = MediaType.APPLICATION_OCTET_STREAM_VALUE)
-    public WebEndpointResponse<Resource> file(@Selector(match = Selector.Match.ALL_REMAINING) String... path) {
-        Path file = area.resolve(String.join("/", path)).normalize();
-        return file.startsWith(area) && Files.isRegularFile(file)
-                ? new WebEndpointResponse<>(new FileSystemResource(file))
-                : new WebEndpointResponse<>(HttpStatus.NOT_FOUND.value());
+    public WebEndpointResponse<Resource> file(@Nullable String copy,
+            @Selector(match = Selector.Match.ALL_REMAINING) String... path) {
+        Path directory = copies.use(Objects.requireNonNullElse(copy, ""));
+        if (directory != null) {
+            Path file = directory.resolve(String.join("/", path)).normalize();
+            if (file.startsWith(directory) && Files.isRegularFile(file)) {
+                return new WebEndpointResponse<>(new FileSystemResource(file));
+            }
+        }
+        return new WebEndpointResponse<>(HttpStatus.NOT_FOUND.value());
     }
 
-    private void drop() {
+    private synchronized void drop(String name) {
         try {
-            StoreFiles.deleteTree(area);
+            copies.drop(name);
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            logger.warn("The copy for a backup could not be deleted, and takes room until the next start: {}",
+                    e.toString());
         }
     }
 

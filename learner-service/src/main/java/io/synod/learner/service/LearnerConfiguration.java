@@ -39,6 +39,7 @@ import io.synod.runtime.StoreUnusableException;
 import io.synod.storage.CommitTimes;
 import io.synod.storage.DiskWatch;
 import io.synod.storage.StoreIdentity;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -153,7 +154,7 @@ public class LearnerConfiguration {
             ObjectProvider<DeliveredLog> log) {
         long freeBytesMin = properties.learner().freeBytesMin().toBytes();
         return new Checkpoints(properties.learner().storage() == Storage.DURABLE
-                ? new CheckpointStore(NodeDescription.learnerDirectory(properties).resolve("checkpoints"),
+                ? new CheckpointStore(NodeDescription.learnerDirectory(properties).resolve(CheckpointStore.DIRECTORY),
                         properties.learner().checkpointsKept(), () -> log.getObject().logId(),
                         () -> learnerStore.freeBytes() - freeBytesMin, System::currentTimeMillis,
                         properties.cluster().continuation())
@@ -264,7 +265,7 @@ public class LearnerConfiguration {
 
     @Bean
     BackupEndpoint backupEndpoint(NodeDescription description, PaxosProperties properties, DeliveredLog log,
-            LearnerStore learnerStore, Checkpoints checkpoints) {
+            LearnerStore learnerStore, Checkpoints checkpoints) throws IOException {
         return new BackupEndpoint(description.cluster().name(), description.id(),
                 NodeDescription.learnerDirectory(properties), log, learnerStore, checkpoints);
     }

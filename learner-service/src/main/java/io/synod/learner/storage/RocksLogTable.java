@@ -70,6 +70,31 @@ final class RocksLogTable implements LogTable {
                 RocksEngine.open(directory, identity, RocksEngine.Sizes.USUAL, LOG_FAMILY, SNAPSHOTS_FAMILY));
     }
 
+    /** Opens an engine that nobody uses, and changes none of its files. */
+    static RocksLogTable openToRead(Path directory, StoreIdentity identity) throws IOException {
+        return new RocksLogTable(identity, RocksEngine.openToRead(directory, identity, LOG_FAMILY, SNAPSHOTS_FAMILY));
+    }
+
+    /**
+     * Reads the record of each instance in a range, so that the engine compares it with its checksum.
+     *
+     * @throws IOException if one is missing or damaged
+     */
+    void requireReadable(long first, long last) throws IOException {
+        try (RocksIterator iterator = db.newIterator(log, once)) {
+            iterator.seek(LogRecords.number(first));
+            for (long instance = first; instance <= last; instance++) {
+                if (!iterator.isValid() || LogRecords.number(iterator.key()) != instance) {
+                    iterator.status();
+                    throw new IOException("instance " + instance + " is missing in its log");
+                }
+                iterator.next();
+            }
+        } catch (RocksDBException e) {
+            throw RocksEngine.failed("cannot be read", e);
+        }
+    }
+
     @Override
     public Loaded load() throws IOException {
         try {

@@ -1,0 +1,129 @@
+package io.synod.learner.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.learner.Delivered;
+import io.synod.learner.LearnerSnapshot;
+import io.synod.learner.StoreDamage;
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.service.BackupEndpoint.Backup;
+import io.synod.learner.storage.CheckpointStore;
+import io.synod.learner.storage.Checkpoints;
+import io.synod.learner.storage.DurableLearnerStore;
+import io.synod.learner.storage.Retention;
+import io.synod.learner.storage.StoreReports;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.protocol.RoleType;
+import io.synod.protocol.StorageId;
+import io.synod.storage.CommitTag;
+import io.synod.storage.StoreIdentity;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+class BackupEndpointTests {
+
+    private static final LogId LOG = new LogId(0xabc);
+
+    private record Reports(CountDownLatch durable) implements StoreReports {
+        @Override
+        public boolean stored(long through) {
+            durable.countDown();
+            return true;
+        }
+
+        @Override
+        public void cut(long newFirst) {}
+
+        @Override
+        public boolean damaged(StoreDamage damage) {
+            return true;
+        }
+
+        @Override
+        public boolean failed(String cause) {
+            return true;
+        }
+    }
+
+    @TempDir
+    private Path directory;
+
+    private DurableLearnerStore store;
+    private BackupEndpoint endpoint;
+
+    @BeforeEach
+    void storeAnInstanceAndACheckpoint() throws Exception {
+        store = new DurableLearnerStore(directory,
+                new StoreIdentity("orders", RoleType.LEARNER, 0, new StorageId(1, 2),
+                        new CommitTag(0x1122334455L, -77)),
+                new Retention(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE), () -> 1_000, _ -> {}, null);
+        store.recover();
+        Reports reports = new Reports(new CountDownLatch(1));
+        store.attach(reports);
+        store.append(new Delivered(1, Bytes.wrap(new byte[10]), List.of()), LOG);
+        reports.durable().await();
+        CheckpointStore checkpoints = new CheckpointStore(directory.resolve(CheckpointStore.DIRECTORY), 2, () -> LOG,
+                () -> Long.MAX_VALUE, () -> 1_000, null);
+        checkpoints.put("", new LearnerSnapshot(1, LOG, Bytes.wrap(new byte[10])),
+                new ByteArrayInputStream(new byte[100]));
+        DeliveredLog log = new DeliveredLog(100, 1_000_000);
+        log.nameLog(LOG);
+        endpoint = new BackupEndpoint("orders", 0, directory, log, store, new Checkpoints(checkpoints));
+    }
+
+    @AfterEach
+    void closeTheStore() {
+        store.close();
+    }
+
+    @Test
+    void eachFileOfACopyIsAsListedWhileOtherCopiesComeAndGo() throws Exception {
+        Backup backup = (Backup) Objects.requireNonNull(endpoint.begin("mine", null).getBody());
+        assertThat(endpoint.begin(null, null).getStatus()).isEqualTo(200);
+        assertThat(endpoint.file(null, "store", "identity.properties").getStatus()).isEqualTo(200);
+        endpoint.begin(null, true);
+
+        assertThat(backup.first()).isEqualTo(1);
+        assertThat(backup.continues()).isEqualTo("0000000000000abc:1");
+        assertThat(backup.files()).isNotEmpty().allSatisfy(file -> {
+            byte[] bytes = Objects.requireNonNull(endpoint.file("mine", file.path()).getBody()).getContentAsByteArray();
+            assertThat(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes)))
+                    .isEqualTo(file.sha256());
+        });
+        assertThat(endpoint.file(null, "store", "identity.properties").getStatus()).isEqualTo(404);
+    }
+
+    @Test
+    void damageThatNobodyHasReadYetRefusesTheCopy() throws IOException {
+        Path file = directory.resolve("checkpoints/00000000000000000001.checkpoint");
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length - 50] ^= 1;
+        Files.write(file, bytes);
+
+        var answer = endpoint.begin("mine", null);
+
+        assertThat(answer.getStatus()).isEqualTo(409);
+        assertThat(answer.getBody()).asString().contains(file.getFileName() + " is damaged", "another learner");
+        assertThat(directory.resolve("backup")).isEmptyDirectory();
+    }
+
+    @Test
+    void aNameThatIsAPathIsRefused() {
+        assertThat(endpoint.begin("x/../../store", true).getStatus()).isEqualTo(400);
+        assertThat(directory.resolve("store")).isNotEmptyDirectory();
+    }
+}
