@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,12 +43,16 @@ class BackupIT {
             assertThat(first.out()).contains("holds log").doesNotContain(" 0 bytes");
             feed.write(CHUNK);
             feed.end().requireOk();
-            cluster.synod().run("backup", backup.toString()).requireOk();
+            flipABit(backup);
+            requireRefusedAsDamaged(cluster.synod().run("backup", "--verify", backup.toString()));
+            requireRefusedAsDamaged(new Synod(folder("new")).run("restore", backup.toString(), "--port-offset",
+                    String.valueOf(ProcessCluster.freeOffset())));
+            backUpTwiceAtOnce(cluster, backup, directory.resolve("second"));
             before = cluster.deliveredLog("learner-0");
             log = cluster.role("learner-0", "learner").path("logId").asString();
             last = cluster.delivered("learner-0");
         }
-        try (ProcessCluster cluster = ProcessCluster.restored(folder("new"), backup)) {
+        try (ProcessCluster cluster = ProcessCluster.restored(directory.resolve("new"), backup)) {
             assertThat(cluster.deliveredLog("learner-0")).isEqualTo(before);
             assertThat(cluster.submit("client-0", "order-7", "paid").requireStatus(201).text()).isEqualTo(keyed);
             assertThat(cluster.get("learner-0", "/api/checkpoints?name=books").text()).contains("\"bytes\"");
@@ -64,7 +71,49 @@ class BackupIT {
             assertThat(cluster.deliveredLog("learner-0")).isEqualTo(kept);
             cluster.synod().run("submit", "after").requireOk();
             requireContinued(cluster, kept, log, half);
+            Synod.Result shorter = cluster.synod().run("backup", backup.toString());
+            assertThat(shorter.exit()).as(shorter.err()).isEqualTo(REFUSED);
+            assertThat(shorter.err()).contains("lacks what came after instance " + half);
+            requireSetAside(cluster, log);
         }
+    }
+
+    private static void backUpTwiceAtOnce(ProcessCluster cluster, Path one, Path other) {
+        CompletableFuture<Synod.Result> beside =
+                CompletableFuture.supplyAsync(() -> cluster.synod().run("backup", other.toString()));
+        cluster.synod().run("backup", one.toString()).requireOk();
+        beside.join().requireOk();
+    }
+
+    /** What a learner sets aside lists no checksums, as the backups of earlier versions do not: the learner's program checks it. */
+    private static void requireSetAside(ProcessCluster cluster, String log) throws IOException {
+        Path aside;
+        try (Stream<Path> files = Files.list(cluster.synod().data().resolve("store/learner-0"))) {
+            aside = files.filter(file -> file.getFileName().toString().startsWith("set-aside-" + log)).findFirst()
+                    .orElseThrow();
+        }
+        assertThat(cluster.log("learner-0")).contains("set aside as a backup in " + aside);
+        assertThat(cluster.synod().run("backup", "--verify", aside.toString()).requireOk().out()).contains(log);
+        flipABit(aside);
+        requireRefusedAsDamaged(cluster.synod().run("backup", "--verify", aside.toString()));
+    }
+
+    private static void requireRefusedAsDamaged(Synod.Result result) {
+        assertThat(result.exit()).as(result.err()).isEqualTo(1);
+        assertThat(result.err()).contains("is damaged", ".sst");
+    }
+
+    /** Damages the largest sorted file of a backup, and no other file that is a link to it. */
+    private static void flipABit(Path backup) throws IOException {
+        Path file;
+        try (Stream<Path> files = Files.list(backup.resolve("learner/store/engine"))) {
+            file = files.filter(path -> path.toString().endsWith(".sst"))
+                    .max(Comparator.comparingLong(path -> path.toFile().length())).orElseThrow();
+        }
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length / 2] ^= 1;
+        Files.delete(file);
+        Files.write(file, bytes);
     }
 
     /** The log that continues this one has members of its own. */

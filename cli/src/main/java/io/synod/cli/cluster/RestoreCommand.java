@@ -1,14 +1,18 @@
 package io.synod.cli.cluster;
 
-import io.synod.cli.shared.BackupDirectory;
+import io.synod.cli.backup.BackupDirectory;
+import io.synod.cli.backup.BackupNote;
 import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.CommandLock;
+import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.OnSignal;
 import io.synod.cluster.Ranges;
-import io.synod.protocol.NodeType;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -50,31 +54,52 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        BackupDirectory directory = new BackupDirectory(backup);
-        BackupDirectory.Note note = directory.read();
-        Continuation all = note.continues();
-        long last = at == null ? all.instance() : Ranges.within("--at", at, 1, all.instance());
+        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        BackupDirectory directory = new BackupDirectory(backup, new Disk(), progress::line);
         DataDirectory target = data.directory();
+        try (CommandLock _ = directory.lockToRead()) {
+            ClusterPlan plan = plan(directory.read().note());
+            requireNoCluster(target);
+            PortOwners.requireFree(plan, plan.services());
+        }
+        new Disk().createDirectories(target.path());
+        try (CommandLock _ = CommandLock.toWrite(target.path().resolve("restore.lock"), progress::line)) {
+            // Another restore may have had the lock.
+            requireNoCluster(target);
+            restore(directory, target, progress);
+        }
+        return ExitStatus.OK.code();
+    }
+
+    private void restore(BackupDirectory directory, DataDirectory target, Progress progress) throws IOException {
+        try (Restoration restoration = new Restoration(target, progress::line);
+                OnSignal _ = OnSignal.undo(restoration::close)) {
+            ClusterPlan plan;
+            try (CommandLock _ = directory.lockToRead()) {
+                plan = plan(restoration.copy(directory.read(), "the backup in " + backup));
+            }
+            restoration.place(plan);
+            StartUp.prepare(target, plan, progress, START_SECONDS_MAX).startAll();
+            restoration.succeed();
+            UpCommand.print(target, plan, spec.commandLine().getOut());
+            Continuation continuation = Objects.requireNonNull(plan.continuation());
+            progress.line("The log continues after instance " + continuation.instance() + " (paxos.cluster.continues="
+                    + continuation + ").");
+        }
+    }
+
+    private ClusterPlan plan(BackupNote note) {
+        Continuation all = note.continues();
+        long last = at == null ? all.instance()
+                : Ranges.within("--at", at, Math.max(1, note.first() - 1), all.instance());
+        return new ClusterPlan(note.cluster(), acceptors, 1, note.learner() + 1, 0, portOffset, null, false)
+                .continuing(note.cluster(), new Continuation(all.log(), last, all.earlier()));
+    }
+
+    private static void requireNoCluster(DataDirectory target) {
         if (Files.exists(target.stores()) || !target.living().isEmpty()) {
             throw new CommandFailure(ExitStatus.USAGE, "there is a cluster in " + target.path()
                     + ", and a backup is restored into a new one: give another --data");
         }
-        Continuation continuation = new Continuation(all.log(), last, all.earlier());
-        ClusterPlan plan = new ClusterPlan(note.cluster(), acceptors, 1, note.learner() + 1, 0, portOffset, null, false)
-                .continuing(note.cluster(), continuation);
-        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
-        PortOwners.requireFree(plan, plan.services());
-        try {
-            directory.copyTo(target.learnerDirectory(new ServiceName(NodeType.LEARNER, note.learner())));
-        } catch (IOException e) {
-            // What is there in part must not be taken for a store.
-            BackupDirectory.delete(target.stores());
-            throw e;
-        }
-        target.write(plan);
-        StartUp.prepare(target, plan, progress, START_SECONDS_MAX).startAll();
-        UpCommand.print(target, plan, spec.commandLine().getOut());
-        progress.line("The log continues after instance " + last + " (paxos.cluster.continues=" + continuation + ").");
-        return ExitStatus.OK.code();
     }
 }

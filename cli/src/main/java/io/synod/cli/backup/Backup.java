@@ -1,0 +1,117 @@
+package io.synod.cli.backup;
+
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.Disk;
+import io.synod.cli.shared.ExitStatus;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files of one backup, which are a learner's data directory with a note in it.
+ *
+ * @param path where they are
+ * @param note what they should be
+ */
+public record Backup(Path path, BackupNote note) {
+
+    /** The folders that a learner's copy has. */
+    static final List<String> FOLDERS = List.of("store", "checkpoints");
+    /** The file that tells one learner's store from another. */
+    static final String IDENTITY = "store/identity.properties";
+
+    /**
+     * Reads the note in a directory.
+     *
+     * @throws CommandFailure if the note is damaged
+     */
+    static Backup read(Path path) throws IOException {
+        try {
+            return new Backup(path, note(path));
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(ExitStatus.FAILED,
+                    path.resolve(BackupNote.FILE) + " is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    /** As {@link #read}; null if the note is missing or damaged. */
+    static @Nullable Backup readIfSound(Path path) throws IOException {
+        try {
+            return hasNote(path) ? new Backup(path, note(path)) : null;
+        } catch (IllegalArgumentException _) {
+            return null;
+        }
+    }
+
+    static boolean hasNote(Path path) {
+        return Files.isRegularFile(path.resolve(BackupNote.FILE));
+    }
+
+    private static BackupNote note(Path path) throws IOException {
+        return BackupNote.parse(new String(Files.readAllBytes(path.resolve(BackupNote.FILE)), StandardCharsets.UTF_8));
+    }
+
+    /** Returns whether the note lists the files with their checksums. */
+    public boolean hasChecksums() {
+        return !note.files().isEmpty();
+    }
+
+    /** Reads every file that the note lists, and returns a sentence for each that is not as listed. */
+    public List<String> faults() {
+        List<String> faults = new ArrayList<>();
+        new TreeMap<>(note.files()).forEach((file, sum) -> {
+            String difference = sum.difference(path.resolve(file));
+            if (!difference.isEmpty()) {
+                faults.add(file + " " + difference);
+            }
+        });
+        return faults;
+    }
+
+    /** Returns the files that somebody else has put here, which a restore leaves out. */
+    public List<String> foreignFiles() throws IOException {
+        return present().stream().filter(file -> !belongs(file)).toList();
+    }
+
+    private boolean belongs(String file) {
+        return hasChecksums() ? note.files().containsKey(file)
+                : FOLDERS.stream().anyMatch(folder -> file.startsWith(folder + "/"));
+    }
+
+    private List<String> present() throws IOException {
+        Path real = path.toRealPath();
+        return Disk.tree(real).stream().filter(file -> !Files.isDirectory(file))
+                .map(file -> real.relativize(file).toString()).filter(file -> !file.equals(BackupNote.FILE)).toList();
+    }
+
+    /** Returns whether a later backup is of the same store, and not of another learner or of one that was emptied since. */
+    boolean isOfSameStoreAs(BackupNote later) {
+        FileSum identity = later.files().get(IDENTITY);
+        return identity != null && (hasChecksums() ? identity.equals(note.files().get(IDENTITY))
+                : identity.difference(path.resolve(IDENTITY)).isEmpty());
+    }
+
+    /**
+     * Copies those of the backup's files that are there to where a learner is to start on them.
+     *
+     * @return the copy, which has not been checked
+     */
+    public Backup copyTo(Path target) throws IOException {
+        for (String file : hasChecksums() ? note.files().keySet() : present()) {
+            if (belongs(file) && Files.isRegularFile(path.resolve(file))) {
+                Path to = target.resolve(file);
+                Files.createDirectories(to.getParent());
+                // A stream, since a copy of the file would take over the rights of a backup that was made read-only.
+                try (var in = Files.newInputStream(path.resolve(file))) {
+                    Files.copy(in, to);
+                }
+            }
+        }
+        return new Backup(target, note);
+    }
+}

@@ -1,0 +1,190 @@
+package io.synod.cli.backup;
+
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.CommandLock;
+import io.synod.cli.shared.Disk;
+import io.synod.cli.shared.ExitStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The directory that {@code synod backup} is given. Wherever a backup is killed or loses power, the former one or the new one is there
+ * whole. Other files in the directory are left alone.
+ *
+ * <pre>
+ *   backup.lock          locked by the command that writes or reads here
+ *   learner/             the backup ({@link Backup})
+ *   learner.new/         the next one while it is gathered; its note is written last
+ *   learner.old/         the former one while it is replaced
+ *   kept-LOG-INSTANCE/   a former one that held what its successor lacks; a directory like this one, which nothing deletes
+ * </pre>
+ */
+public final class BackupDirectory {
+
+    private static final String LEARNER = "learner";
+
+    private final Path path;
+    private final Disk disk;
+    private final Consumer<String> say;
+    private final Path learner;
+    private final Path gathered;
+    private final Path former;
+
+    /** @param say is told what the operator should know besides the result */
+    public BackupDirectory(Path path, Disk disk, Consumer<String> say) {
+        this.path = path;
+        this.disk = disk;
+        this.say = say;
+        learner = path.resolve(LEARNER);
+        gathered = path.resolve(LEARNER + ".new");
+        former = path.resolve(LEARNER + ".old");
+    }
+
+    /** Keeps backups out while the directory is read. */
+    public CommandLock lockToRead() throws IOException {
+        return CommandLock.toRead(lockFile(), say);
+    }
+
+    /** Makes the directory, and keeps all other commands out. */
+    public CommandLock lockToWrite() throws IOException {
+        if (Files.exists(path) && !Files.isDirectory(path)) {
+            throw new CommandFailure(ExitStatus.USAGE, path + " is no directory");
+        }
+        disk.createDirectories(path);
+        return CommandLock.toWrite(lockFile(), say);
+    }
+
+    private Path lockFile() {
+        return path.resolve("backup.lock");
+    }
+
+    /**
+     * Returns the backup that is here.
+     *
+     * @throws CommandFailure if there is none, or its note is damaged
+     */
+    public Backup read() throws IOException {
+        Path current = current();
+        if (!Backup.hasNote(current)) {
+            throw new CommandFailure(ExitStatus.USAGE, "there is no backup in " + path + ": "
+                    + current.resolve(BackupNote.FILE) + " is missing (synod backup makes one)");
+        }
+        return Backup.read(current);
+    }
+
+    /** A backup that ended between its two renames has left no {@code learner}. */
+    private Path current() {
+        return exists(learner) ? learner
+                : Stream.of(former, gathered).filter(Backup::hasNote).findFirst().orElse(learner);
+    }
+
+    private static boolean exists(Path file) {
+        return Files.exists(file, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /**
+     * Makes the directory ready for the next backup, whatever the last one has left.
+     *
+     * @throws CommandFailure if something else stands under a name that a backup needs
+     */
+    public void prepare() throws IOException {
+        for (Path own : List.of(learner, gathered, former)) {
+            if (exists(own) && !isOfBackup(own)) {
+                throw new CommandFailure(ExitStatus.USAGE,
+                        own + " is in the way, and no backup has made it: move it, or name another directory");
+            }
+        }
+        Path current = current();
+        if (!current.equals(learner)) {
+            disk.move(current, learner);
+        }
+    }
+
+    private static boolean isOfBackup(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return false;
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            return Backup.hasNote(directory)
+                    || entries.allMatch(entry -> Backup.FOLDERS.contains(entry.getFileName().toString()));
+        }
+    }
+
+    /** Returns what would be lost if a new backup took the place of the one that is here. */
+    public Replacement replacementBy(BackupNote next) throws IOException {
+        return holdsFiles(learner) ? Replacement.of(Backup.readIfSound(learner), next) : Replacement.HARMLESS;
+    }
+
+    private static boolean holdsFiles(Path directory) throws IOException {
+        return Disk.tree(directory).stream().anyMatch(file -> !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS));
+    }
+
+    /** Where the files of the backup that is here are. */
+    public Path learner() {
+        return learner;
+    }
+
+    /** Returns an empty directory in which the files of the next backup are gathered. */
+    public Path beginGathering() throws IOException {
+        dropGathered();
+        return Files.createDirectory(gathered);
+    }
+
+    /** Deletes what was gathered for a backup that will not be. */
+    public void dropGathered() throws IOException {
+        delete(gathered);
+    }
+
+    /**
+     * Puts what was gathered in the place of the former backup, of which nothing goes before the new one is durable.
+     *
+     * @param keepFormer whether the former backup stays under another name
+     */
+    public void replace(BackupNote note, boolean keepFormer) throws IOException {
+        disk.syncTree(gathered);
+        Path noteFile = Files.writeString(gathered.resolve(BackupNote.FILE), note.text());
+        disk.sync(noteFile);
+        disk.sync(gathered);
+        disk.sync(path);
+        clearLeftover(note);
+        if (exists(learner) && keepFormer) {
+            keep(learner);
+        } else if (exists(learner)) {
+            disk.move(learner, former);
+        }
+        disk.move(gathered, learner);
+        delete(former);
+    }
+
+    /** Earlier builds replaced any backup and synced nothing, so what one of them left may be the only good copy. */
+    private void clearLeftover(BackupNote next) throws IOException {
+        Backup leftover = Backup.readIfSound(former);
+        if (leftover != null && Replacement.of(leftover, next).loss().compareTo(Replacement.Loss.EXPIRED) > 0) {
+            keep(former);
+        } else {
+            delete(former);
+        }
+    }
+
+    private void keep(Path directory) throws IOException {
+        Backup backup = Backup.readIfSound(directory);
+        Path kept = Disk.unused(path.resolve("kept-" + (backup == null ? "unknown"
+                : backup.note().continues().log() + "-" + backup.note().continues().instance())));
+        disk.createDirectories(kept);
+        disk.move(directory, kept.resolve(LEARNER));
+        say.accept("the former backup stays in " + kept + " until you delete it");
+    }
+
+    /** The note goes first, so that nobody takes what is left after a kill for a backup. */
+    private void delete(Path directory) throws IOException {
+        if (!Files.isSymbolicLink(directory)) {
+            disk.delete(directory.resolve(BackupNote.FILE));
+        }
+        disk.deleteTree(directory);
+    }
+}

@@ -1,0 +1,154 @@
+package io.synod.cli.backup;
+
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Rest;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import tools.jackson.databind.JsonNode;
+
+/** The copy that a learner takes for one backup, and whose files it gives over HTTP. Its name keeps it apart from other backups' copies. */
+public final class LearnerCopy implements AutoCloseable {
+
+    private static final String ENDPOINT = "/actuator/backup";
+    private static final Duration ANSWER_MAX = Duration.ofMinutes(1);
+    /** The learner reads all that it holds before it lists the files. */
+    private static final Duration COPY_MAX = Duration.ofHours(1);
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
+    private static final List<Integer> REFUSED = List.of(401, 403, 409);
+
+    private final Rest rest;
+    private final String name = UUID.randomUUID().toString();
+    private volatile boolean asked;
+    private long travelled;
+
+    /** @param rest calls the learner */
+    public LearnerCopy(Rest rest) {
+        this.rest = rest;
+    }
+
+    /**
+     * Has the learner take the copy.
+     *
+     * @return what the learner says of it; the checksums are empty where an earlier build gives none
+     */
+    public BackupNote take() {
+        try {
+            // A learner that is halted shows by this call, long before the next one would end.
+            rest.get("/actuator/health/liveness", ANSWER_MAX);
+            asked = true;
+            Rest.Answer answer = rest.post(ENDPOINT, "{\"copy\":\"" + name + "\"}", COPY_MAX);
+            if (answer.isOk()) {
+                return note(answer.body());
+            }
+            asked = false;
+            throw new CommandFailure(REFUSED.contains(answer.status()) ? ExitStatus.REFUSED : ExitStatus.FAILED,
+                    rest.name() + " makes no copy: " + answer.problem());
+        } catch (IOException e) {
+            throw rest.unreachable(e);
+        }
+    }
+
+    private BackupNote note(JsonNode copy) {
+        Map<String, FileSum> files = new TreeMap<>();
+        copy.path("files").forEach(file -> files.put(file.path("path").asString(""),
+                new FileSum(file.path("bytes").asLong(-1), file.path("sha256").asString(""))));
+        try {
+            if (!files.containsKey(Backup.IDENTITY)) {
+                throw new IllegalArgumentException("it lists no " + Backup.IDENTITY);
+            }
+            return new BackupNote(copy.path("cluster").asString(""), copy.path("learner").asInt(0),
+                    BackupNote.continuation(copy.path("continues").asString(null), copy.path("log").asString(""),
+                            copy.path("instance").asString("")),
+                    copy.path("first").asLong(0), files);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(ExitStatus.FAILED,
+                    "the answer of " + rest.name() + " describes no backup: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns whether the learner has read its copy and vouches for each file, as earlier builds do not. */
+    public static boolean isChecked(BackupNote offered) {
+        return offered.files().values().stream().noneMatch(sum -> sum.sha256().isEmpty());
+    }
+
+    /**
+     * Puts all files together. Only those come from the learner of which the former backup lacks the very same bytes.
+     *
+     * @param offered what {@link #take} has returned
+     * @param former where the former backup's files are, if there are any
+     * @param target an empty directory
+     * @return the backup in {@code target}, whose note is not written yet
+     */
+    public Backup gather(BackupNote offered, Path former, Path target) throws IOException {
+        Map<String, FileSum> files = new TreeMap<>();
+        for (Map.Entry<String, FileSum> file : new TreeMap<>(offered.files()).entrySet()) {
+            Path to = target.resolve(file.getKey());
+            Files.createDirectories(to.getParent());
+            files.put(file.getKey(), reuse(former.resolve(file.getKey()), file.getValue(), to) ? file.getValue()
+                    : fetch(file.getKey(), file.getValue(), to));
+        }
+        return new Backup(target,
+                new BackupNote(offered.cluster(), offered.learner(), offered.continues(), offered.first(), files));
+    }
+
+    private static boolean reuse(Path before, FileSum sum, Path to) throws IOException {
+        if (sum.sha256().isEmpty() || !Files.isRegularFile(before, LinkOption.NOFOLLOW_LINKS)
+                || !sum.difference(before).isEmpty()) {
+            return false;
+        }
+        try {
+            Files.createLink(to, before);
+        } catch (IOException | UnsupportedOperationException _) {
+            Files.copy(before, to);
+        }
+        return true;
+    }
+
+    private FileSum fetch(String file, FileSum listed, Path to) throws IOException {
+        try {
+            rest.download(ENDPOINT + "/" + file + "?copy=" + name, to, SILENCE_MAX);
+        } catch (FileSystemException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new CommandFailure(ExitStatus.FAILED, "the copy of " + rest.name()
+                    + " did not come whole, and the former backup is unchanged: " + CommandFailure.text(e), e);
+        }
+        FileSum came = FileSum.of(to);
+        if (came.bytes() != listed.bytes()) {
+            throw new CommandFailure(ExitStatus.FAILED, file + " came with " + came.bytes() + " bytes of "
+                    + listed.bytes() + "; the former backup is unchanged");
+        }
+        if (!listed.sha256().isEmpty() && !came.equals(listed)) {
+            throw new CommandFailure(ExitStatus.FAILED,
+                    file + " came with other bytes than the learner has listed; the former backup is unchanged");
+        }
+        travelled += came.bytes();
+        return came;
+    }
+
+    /** How many bytes have come from the learner. */
+    public long travelled() {
+        return travelled;
+    }
+
+    /** Drops the copy, for which the learner keeps files that it needs no more. Any thread may call it. */
+    @Override
+    public void close() {
+        try {
+            if (asked) {
+                rest.post(ENDPOINT, "{\"copy\":\"" + name + "\",\"drop\":true}", SILENCE_MAX);
+            }
+        } catch (IOException _) {
+            // The copy goes with a later backup, or when the learner starts again.
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.synod.cli.backup;
+
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What would be lost if a former backup were deleted for a new one.
+ *
+ * @param loss of which kind it is
+ * @param words says it for people; empty where nothing is lost
+ */
+public record Replacement(Loss loss, String words) {
+
+    /** The kinds of loss, the mildest first. */
+    public enum Loss {
+        /** The new backup holds all that the former one does. */
+        NOTHING,
+        /** The learner's retention has dropped the first instances, as it was told to. */
+        EXPIRED,
+        /** Nobody can tell what the former directory holds. */
+        UNKNOWN,
+        /** The former backup may be the last copy of instances that nobody has asked to drop. */
+        INSTANCES
+    }
+
+    static final Replacement HARMLESS = new Replacement(Loss.NOTHING, "");
+
+    /** @param former null for files whose note is missing or damaged */
+    static Replacement of(@Nullable Backup former, BackupNote next) throws IOException {
+        if (former == null) {
+            return new Replacement(Loss.UNKNOWN, "the former backup has no " + BackupNote.FILE + " that can be read");
+        }
+        BackupNote note = former.note();
+        String both = "the former backup holds " + note.extent() + ", and the learner " + next.extent();
+        if (!next.reachesEndOf(note)) {
+            long takenOver = next.continues().lastOf(note.continues().log());
+            return new Replacement(Loss.INSTANCES, both + (takenOver == 0 ? ", which is another log"
+                    : ", which lacks what came after instance " + takenOver));
+        }
+        if (next.beginsAfter(note) && !former.isOfSameStoreAs(next)) {
+            return new Replacement(Loss.INSTANCES, both + ", in another store that begins later");
+        }
+        List<String> foreign = former.foreignFiles();
+        if (!foreign.isEmpty()) {
+            return new Replacement(Loss.UNKNOWN,
+                    "the former backup has files that no backup wrote, such as " + foreign.getFirst());
+        }
+        return next.beginsAfter(note)
+                ? new Replacement(Loss.EXPIRED,
+                        "the learner's retention has dropped the instances before " + next.first())
+                : HARMLESS;
+    }
+}

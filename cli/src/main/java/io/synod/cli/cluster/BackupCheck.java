@@ -1,0 +1,94 @@
+package io.synod.cli.cluster;
+
+import io.synod.cli.backup.Backup;
+import io.synod.cli.backup.BackupNote;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.protocol.LogId;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.membership.Continuation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds out without a cluster whether a backup is whole: by the checksums in its note, or where it has none, by having the learner's
+ * program read all of it. The command line cannot do the latter itself, since it has no storage engine.
+ */
+public final class BackupCheck {
+
+    private static final String READER = "io.synod.learner.storage.CopyCheck";
+    private static final int DAMAGED = 3;
+    private static final Pattern HELD = Pattern.compile("^(\\w+) (\\d+) (\\d+)$", Pattern.MULTILINE);
+    private static final int FAULTS_NAMED_MAX = 5;
+
+    private BackupCheck() {}
+
+    /**
+     * Reads all of a backup.
+     *
+     * @param called what people call the backup
+     * @return its note, with the first instance
+     * @throws CommandFailure if it is damaged
+     */
+    public static BackupNote requireWhole(Backup backup, String called) throws IOException {
+        if (!backup.hasChecksums()) {
+            return requireReadable(backup, called);
+        }
+        List<String> faults = backup.faults();
+        if (!faults.isEmpty()) {
+            int named = Math.min(faults.size(), FAULTS_NAMED_MAX);
+            throw damaged(called, String.join("; ", faults.subList(0, named))
+                    + (named < faults.size() ? "; and " + (faults.size() - named) + " more" : ""));
+        }
+        return backup.note();
+    }
+
+    /** Returns whether the learner's program is installed here, which {@link #requireReadable} needs. */
+    public static boolean canRead() {
+        try {
+            var _ = classPath();
+            return true;
+        } catch (CommandFailure | UncheckedIOException _) {
+            return false;
+        }
+    }
+
+    private static String classPath() {
+        return Installation.current().classPath(NodeType.LEARNER, null);
+    }
+
+    /** As {@link #requireWhole}, by the learner's program whether or not there are checksums. */
+    public static BackupNote requireReadable(Backup backup, String called) throws IOException {
+        if (!canRead()) {
+            throw new CommandFailure(ExitStatus.FAILED, called
+                    + " lists no checksums, so only the learner's program can check it, which is not installed here");
+        }
+        Process reader = new ProcessBuilder(Installation.java().toString(), "-XX:+UseSerialGC",
+                "--enable-native-access=ALL-UNNAMED", "-cp", classPath(), READER, backup.path().toString())
+                .redirectErrorStream(true).start();
+        String said = new String(reader.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        int status = reader.onExit().join().exitValue();
+        Matcher held = HELD.matcher(said);
+        if (status == DAMAGED) {
+            throw damaged(called, said);
+        }
+        if (status != 0 || !held.find()) {
+            throw new CommandFailure(ExitStatus.FAILED,
+                    called + " could not be checked: its reader ended with status " + status + ": " + said);
+        }
+        Continuation noted = backup.note().continues();
+        if (!noted.ends(LogId.parse(held.group(1))) || Long.parseLong(held.group(3)) < noted.instance()) {
+            throw damaged(called, "it should hold " + backup.note().extent() + ", and holds log " + held.group(1)
+                    + " up to instance " + held.group(3));
+        }
+        return backup.note().beginningAt(Long.parseLong(held.group(2)));
+    }
+
+    private static CommandFailure damaged(String called, String what) {
+        return new CommandFailure(ExitStatus.FAILED, called + " is damaged: " + what);
+    }
+}

@@ -1,0 +1,98 @@
+package io.synod.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.synod.cli.backup.Backup;
+import io.synod.cli.backup.BackupNote;
+import io.synod.cli.backup.FileSum;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.protocol.LogId;
+import io.synod.protocol.membership.Continuation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RestorationTests {
+
+    private static final String FILE = "store/engine/000010.sst";
+    private static final FileSum ABC =
+            new FileSum(3, "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad");
+    private static final ClusterPlan PLAN = new ClusterPlan("orders", 1, 1, 1, 0, 0, null, false);
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init") // set by JUnit
+    Path directory;
+
+    private final List<String> said = new ArrayList<>();
+
+    private DataDirectory target() {
+        return DataDirectory.of(directory.resolve("data"));
+    }
+
+    private Backup backup(String content) throws IOException {
+        Path learner = directory.resolve("backup/learner");
+        Files.createDirectories(learner.resolve(FILE).getParent());
+        Files.writeString(learner.resolve(FILE), content);
+        return new Backup(learner,
+                new BackupNote("orders", 0, new Continuation(new LogId(7), 42), 1, Map.of(FILE, ABC)));
+    }
+
+    @Test
+    void aClusterThatStartedKeepsTheListedFilesAndNothingOfAKilledRestore() throws IOException {
+        Backup backup = backup("abc");
+        Files.writeString(backup.path().resolve("store/engine/000011.log"), "foreign");
+        Files.createDirectories(target().path().resolve("store.restoring/learner-3"));
+
+        try (Restoration restoration = new Restoration(target(), said::add)) {
+            restoration.copy(backup, "it");
+            restoration.place(PLAN);
+            restoration.succeed();
+        }
+
+        assertThat(target().stores().resolve("learner-0").resolve(FILE)).hasContent("abc");
+        assertThat(target().stores().resolve("learner-0/store/engine/000011.log")).doesNotExist();
+        assertThat(target().stores().resolve("learner-3")).doesNotExist();
+        assertThat(target().planFile()).exists();
+    }
+
+    @Test
+    void aDamagedBackupIsNamedAndLeavesNothing() throws IOException {
+        Backup backup = backup("ab");
+        try (Restoration restoration = new Restoration(target(), said::add)) {
+            assertThatThrownBy(() -> restoration.copy(backup, "it")).isInstanceOf(CommandFailure.class)
+                    .hasMessage("it is damaged: " + FILE + " has 2 bytes instead of 3");
+        }
+        assertThat(target().path()).isEmptyDirectory();
+    }
+
+    @Test
+    void theStoresOfAClusterThatDidNotStartAreMovedOutOfTheWayEachTime() throws IOException {
+        for (String aside : List.of("failed-restore", "failed-restore-2")) {
+            try (Restoration restoration = new Restoration(target(), said::add)) {
+                restoration.copy(backup("abc"), "it");
+                restoration.place(PLAN);
+            }
+            assertThat(target().stores()).doesNotExist();
+            assertThat(target().planFile()).doesNotExist();
+            assertThat(target().path().resolve(aside).resolve("learner-0").resolve(FILE)).hasContent("abc");
+            assertThat(said.getLast()).contains(aside + " until you delete them");
+        }
+    }
+
+    @Test
+    void aFailedRestoreGivesBackThePlanThatWasThere() throws IOException {
+        target().write(new ClusterPlan("in-memory", 1, 1, 1, 0, 0, null, true));
+        String before = Files.readString(target().planFile());
+        try (Restoration restoration = new Restoration(target(), said::add)) {
+            restoration.copy(backup("abc"), "it");
+            restoration.place(PLAN);
+        }
+        assertThat(target().planFile()).hasContent(before);
+    }
+}
