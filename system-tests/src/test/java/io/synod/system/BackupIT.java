@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -151,7 +152,7 @@ class BackupIT {
 
     @Test
     void whenAQuorumIsLostForGoodTheLogContinuesFromWhatTheLearnersHave() {
-        try (ProcessCluster cluster = ProcessCluster.up(directory);
+        try (ProcessCluster cluster = ProcessCluster.up(directory, "--learners", "2");
                 io.synod.Synod application = connect(cluster);
                 Replicated<Counter> running =
                         application.replicate("count", Counter.class, new Counter.InMemory())) {
@@ -160,25 +161,33 @@ class BackupIT {
             }
             changeMembers(cluster);
             assertThat(running.call().increment()).isEqualTo(1);
-            List<String> before = cluster.deliveredLog("learner-0");
             String log = cluster.role("learner-0", "learner").path("logId").asString();
             Synod.Result healthy = cluster.synod().run("recover", "--yes");
             assertThat(healthy.exit()).isEqualTo(REFUSED);
             assertThat(healthy.err()).contains("3 of 3 acceptors have what was decided");
 
-            cluster.kill("acceptor-0", "acceptor-2");
+            cluster.kill("learner-1");
+            loseQuorumUnderLoad(cluster);
+            List<String> before = cluster.deliveredLog("learner-0");
             cluster.wipe("acceptor-0");
             cluster.wipe("acceptor-2");
             Synod.Result unsure = cluster.synod().run("recover");
             assertThat(unsure.exit()).isEqualTo(REFUSED);
             assertThat(unsure.err()).contains("acceptor-0, acceptor-2 are down").contains("--lost 0,2");
-            Synod.Result asked = cluster.synod().run("recover", "--lost", "0,2");
+            Synod.Result unheard = cluster.synod().run("recover", "--lost", "0,2", "--yes");
+            assertThat(unheard.exit()).as(unheard.err()).isEqualTo(REFUSED);
+            assertThat(unheard.err()).contains("learner-1 is down", "--lost-learners 1");
+            Synod.Result asked = cluster.synod().run("recover", "--lost", "0,2", "--lost-learners", "1");
             assertThat(asked.exit()).isEqualTo(REFUSED);
-            assertThat(asked.out()).contains("kept: all up to instance");
-            assertThat(asked.err()).contains("--yes does it");
+            assertThat(asked.out()).contains("kept: all up to instance", "acceptor-1 has accepted up to");
+            assertThat(asked.err()).contains("--give-up --yes does it");
+            Synod.Result ahead = cluster.synod().run("recover", "--lost", "0,2", "--lost-learners", "1", "--yes");
+            assertThat(ahead.exit()).as(ahead.err()).isEqualTo(REFUSED);
+            assertThat(ahead.err()).contains("may have been acknowledged");
 
             long last = cluster.delivered("learner-0");
-            cluster.synod().run("recover", "--lost", "0,2", "--yes").requireOk();
+            cluster.synod().run("recover", "--lost", "0,2", "--lost-learners", "1", "--give-up", "--yes").requireOk();
+            assertThat(cluster.synod().data().resolve("store/lost-" + log + "-learner-1/store")).isDirectory();
             cluster.synod().run("submit", "after").requireOk();
             requireContinued(cluster, before, log, last);
             assertThat(running.call().increment()).as("a copy that ran all the time").isEqualTo(2);
@@ -192,6 +201,27 @@ class BackupIT {
         }
     }
 
+    /**
+     * Kills acceptors 0 and 2 so that acceptor 1 alone accepts a value, which no client submits again. Values flow meanwhile, since a leader
+     * soon stops proposing without a quorum.
+     */
+    private static void loseQuorumUnderLoad(ProcessCluster cluster) {
+        AtomicLong acknowledged = new AtomicLong();
+        CompletableFuture<Void> load = CompletableFuture.runAsync(() -> {
+            for (int key = 0; key < Integer.MAX_VALUE; key++) {
+                acknowledged.set(cluster.submit("client-0", "load-" + key, "load").requireStatus(201).json()
+                        .path("instance").asLong());
+            }
+        });
+        Await.until("values flow", Duration.ofSeconds(30), () -> acknowledged.get() > 0);
+        cluster.kill("acceptor-0", "acceptor-2");
+        Await.until("acceptor 1 has accepted more than was delivered", Duration.ofSeconds(10), () -> cluster
+                .role("acceptor-1", "acceptor").path("highestInstance").asLong() > cluster.delivered("learner-0"));
+        cluster.kill("client-0");
+        Await.until("the learner has all that was acknowledged", Duration.ofSeconds(30),
+                () -> load.isDone() && cluster.delivered("learner-0") >= acknowledged.get());
+    }
+
     @Test
     void destroyedAcceptorsThatComeBackFromACopyDecideNothingBesideTheNewLog() throws IOException {
         try (ProcessCluster cluster = ProcessCluster.up(directory)) {
@@ -199,7 +229,7 @@ class BackupIT {
             cluster.kill("acceptor-0", "acceptor-2");
             swapStore(cluster, "acceptor-0");
             swapStore(cluster, "acceptor-2");
-            cluster.synod().run("recover", "--lost", "0,2", "--yes").requireOk();
+            cluster.synod().run("recover", "--lost", "0,2", "--give-up", "--yes").requireOk();
             cluster.synod().run("submit", "two").requireOk();
 
             startOnOtherStore(cluster, "acceptor-0");

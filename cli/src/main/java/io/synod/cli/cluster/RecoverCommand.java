@@ -1,8 +1,8 @@
 package io.synod.cli.cluster;
 
 import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
-import io.synod.protocol.LogId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
@@ -11,10 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,7 +23,8 @@ import picocli.CommandLine.Spec;
 /** {@code synod recover}: begins a new log from what learners have, when a quorum of acceptors is lost for good. */
 @Command(name = "recover", description = {
         "Begins a new log from what the learners have, when too many acceptors are lost.",
-        "Without --yes it only says what would be kept. The acceptors' former data stays under another name."
+        "Without --yes it only says what would be kept. It refuses while a learner that is down, or an acceptor, may hold more. "
+                + "Nothing is deleted: what the new log leaves out stays under another name."
 })
 public final class RecoverCommand implements Callable<Integer> {
 
@@ -32,12 +32,21 @@ public final class RecoverCommand implements Callable<Integer> {
     private static final long LOOK_MILLIS = 500;
     private static final long SETTLE_NANOS_MAX = Duration.ofSeconds(20).toNanos();
 
+    private final Disk disk = new Disk();
+
     @Mixin
     private final DataOption data = new DataOption();
 
     @Option(names = "--lost", paramLabel = "ID", split = ",",
             description = "acceptors that are down and lost their data")
     private List<Integer> lost = new ArrayList<>();
+
+    @Option(names = "--lost-learners", paramLabel = "ID", split = ",",
+            description = "learners (or replicas) whose data is given up; they start empty")
+    private List<Integer> lostLearners = new ArrayList<>();
+
+    @Option(names = "--give-up", description = "give up what acceptors accepted or trimmed beyond what learners hold")
+    private boolean giveUp;
 
     @Option(names = "--yes", description = "do it")
     private boolean yes;
@@ -56,25 +65,27 @@ public final class RecoverCommand implements Callable<Integer> {
                             + " outlives them: save it by ./synod tail --from earliest");
         }
         LocalServices http = new LocalServices(directory.calls(), Duration.ofSeconds(2));
-        ClusterState state = ClusterState.read(directory, plan, http);
-        requireLoss(state);
-        ServiceState furthest = furthest(state);
-        String kept = "kept: all up to instance " + furthest.durable() + ", which " + furthest.name()
-                + " has; lost, perhaps: what was decided after it";
+        Supplier<Remains> look = () -> new Remains(ClusterState.read(directory, plan, http), lost, lostLearners,
+                learner -> Files.exists(directory.learnerDirectory(learner).resolve("store")));
+        Remains found = look.get();
+        found.requireRecoverable();
         if (!yes) {
-            spec.commandLine().getOut().println(kept);
+            found.account().forEach(spec.commandLine().getOut()::println);
             spec.commandLine().getOut().flush();
-            throw new CommandFailure(ExitStatus.REFUSED, "nothing was done; --yes does it, and there is no way back");
+            throw new CommandFailure(ExitStatus.REFUSED, "nothing was done; "
+                    + (found.hasSurplus() ? "--give-up --yes" : "--yes") + " does it, and there is no way back");
         }
-        furthest = settled(directory, plan, http);
-        Continuation continuation =
-                Continuation.of(LogId.parse(furthest.log()), furthest.durable(), plan.continuation());
+        requireConsent(found);
+        Remains remains = settled(directory, plan, look);
+        Continuation continuation = remains.continuation(plan.continuation());
         Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
-        progress.line(kept);
+        remains.account().forEach(progress::line);
         LocalCluster.stop(directory, directory.started());
-        moveAway(directory, plan, continuation);
+        moveAway(directory, plan, continuation, progress);
         ClusterPlan next = plan.continuing(plan.name(), continuation);
         directory.write(next);
+        disk.sync(directory.planFile());
+        disk.syncParent(directory.planFile());
         StartUp.prepare(directory, next, progress, START_SECONDS_MAX).startAll();
         UpCommand.print(directory, next, spec.commandLine().getOut());
         progress.line("The log continues after instance " + continuation.instance() + " (paxos.cluster.continues="
@@ -82,72 +93,67 @@ public final class RecoverCommand implements Callable<Integer> {
         return ExitStatus.OK.code();
     }
 
-    /** Refuses where the acceptors that are left can decide, or can bring the others back. */
-    private void requireLoss(ClusterState state) {
-        List<ServiceState> acceptors = state.with(RoleType.ACCEPTOR);
-        List<ServiceState> down = acceptors.stream()
-                .filter(acceptor -> !acceptor.runs() && !lost.contains(acceptor.name().id())).toList();
-        if (!down.isEmpty()) {
-            throw new CommandFailure(ExitStatus.REFUSED,
-                    names(down) + " down, and may have what was decided: ./synod up"
-                            + " starts what is down; --lost " + ids(down) + " says that the data is lost");
-        }
-        long left = acceptors.stream()
-                .filter(acceptor -> !acceptor.hasLostData() && !lost.contains(acceptor.name().id()))
-                .count();
-        if (left >= state.neededToGoOn()) {
-            throw new CommandFailure(ExitStatus.REFUSED, left + " of " + acceptors.size()
-                    + " acceptors have what was decided, which is enough: ./synod status says what to do");
+    private void requireConsent(Remains remains) {
+        if (!giveUp) {
+            remains.requireNoSurplus();
         }
     }
 
-    private static String names(List<ServiceState> services) {
-        return services.stream().map(service -> service.name().toString()).collect(Collectors.joining(", "))
-                + (services.size() == 1 ? " is" : " are");
-    }
-
-    private static String ids(List<ServiceState> services) {
-        return services.stream().map(service -> String.valueOf(service.name().id())).collect(Collectors.joining(","));
-    }
-
-    private static ServiceState furthest(ClusterState state) {
-        ServiceState furthest = state.with(RoleType.LEARNER).stream()
-                .max(Comparator.comparingLong(ServiceState::durable)).orElse(null);
-        if (furthest == null || furthest.durable() < 1) {
-            throw new CommandFailure(ExitStatus.UNREACHABLE,
-                    "no learner says what it has: ./synod up starts them; without any, only a backup helps (synod restore)");
+    /**
+     * Stops the proposers, so that nothing more is accepted, waits until what learners have delivered is durable, and judges again. The
+     * acceptors run on meanwhile, since learners may still take instances from them.
+     */
+    private Remains settled(DataDirectory directory, ClusterPlan plan, Supplier<Remains> look) {
+        List<ServiceName> proposers =
+                plan.services().stream().filter(service -> service.type() == NodeType.PROPOSER).toList();
+        LocalCluster.stop(directory, proposers);
+        try {
+            Remains remains = atRest(look);
+            requireConsent(remains);
+            return remains;
+        } catch (CommandFailure e) {
+            throw proposers.isEmpty() ? e : new CommandFailure(e.status(),
+                    e.getMessage()
+                            + data.hint(". The proposers were stopped, and ./synod restart proposer starts them"),
+                    e);
         }
-        return furthest;
     }
 
-    /** Waits until what learners have delivered is durable, and returns the furthest: without acceptors nothing follows. */
-    private static ServiceState settled(DataDirectory directory, ClusterPlan plan, LocalServices http) {
-        LocalCluster.stop(directory,
-                plan.services().stream().filter(service -> service.type() == NodeType.ACCEPTOR).toList());
+    private static Remains atRest(Supplier<Remains> look) {
         long endNanos = System.nanoTime() + SETTLE_NANOS_MAX;
         long before = -1;
         while (true) {
             LocalCluster.pause(LOOK_MILLIS);
-            ClusterState state = ClusterState.read(directory, plan, http);
-            ServiceState furthest = furthest(state);
-            long delivered = state.with(RoleType.LEARNER).stream().mapToLong(ServiceState::delivered).max().orElse(0);
-            if (furthest.durable() == delivered && delivered == before) {
-                return furthest;
+            Remains remains = look.get();
+            remains.requireRecoverable();
+            if (remains.durable() == remains.delivered() && remains.delivered() == before) {
+                return remains;
             }
             if (System.nanoTime() - endNanos > 0) {
                 throw new CommandFailure(ExitStatus.FAILED, "the learners do not come to rest: one has delivered up to "
-                        + delivered + ", and stored up to " + furthest.durable());
+                        + remains.delivered() + ", and stored up to " + remains.durable());
             }
-            before = delivered;
+            before = remains.delivered();
         }
     }
 
-    /** Nobody may start an acceptor on what it promised in the former log. */
-    private static void moveAway(DataDirectory directory, ClusterPlan plan, Continuation former) throws IOException {
+    /** Nobody may start an acceptor on what it promised in the former log, and a learner that was given up may not start on its store. */
+    private void moveAway(DataDirectory directory, ClusterPlan plan, Continuation former, Progress progress)
+            throws IOException {
+        List<Path> stores = new ArrayList<>();
         for (ServiceName service : plan.services()) {
-            Path store = directory.storeDirectory(service);
-            if (service.type().hosts(RoleType.ACCEPTOR) && Files.exists(store)) {
-                Files.move(store, store.resolveSibling("lost-" + former.log() + "-" + service));
+            if (service.type().hosts(RoleType.ACCEPTOR)) {
+                stores.add(directory.storeDirectory(service));
+            }
+            if (service.type().hosts(RoleType.LEARNER) && lostLearners.contains(service.id())) {
+                stores.add(directory.learnerDirectory(service));
+            }
+        }
+        for (Path store : stores) {
+            if (Files.exists(store)) {
+                Path aside = Disk.unused(store.resolveSibling("lost-" + former.log() + "-" + store.getFileName()));
+                disk.move(store, aside);
+                progress.line("the former data of " + store.getFileName() + " stays in " + aside);
             }
         }
     }
