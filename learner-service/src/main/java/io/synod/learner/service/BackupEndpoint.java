@@ -107,6 +107,9 @@ public final class BackupEndpoint {
         if (!(store instanceof DurableLearnerStore durable)) {
             return refused(ProblemType.NO_STORE, "this learner keeps its log in memory (paxos.learner.storage)");
         }
+        if (!log.isMember()) {
+            return refused(ProblemType.STOPPED, log.stopped() + ": take the copy of a learner that is a member");
+        }
         if (store.stored() < 1) {
             return refused(ProblemType.NOT_DELIVERED, "nothing is stored here yet");
         }

@@ -43,6 +43,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -189,6 +190,17 @@ public class LearnerConfiguration {
             log.stop(suspect.text(), true);
         }
         return log;
+    }
+
+    /** A node that has failed delivers nothing more, and its readers must not take the log for one that is merely idle. */
+    @Bean
+    InitializingBean deliveredLogEndsWithItsNode(EventLoop loop, DeliveredLog log) {
+        return () -> loop.whenEnded(() -> {
+            Throwable failure = loop.failure();
+            if (failure != null) {
+                log.stop("the learner has failed: " + failure.getMessage(), log.isSuspect());
+            }
+        });
     }
 
     @Bean

@@ -62,6 +62,7 @@ class BackupEndpointTests {
     @TempDir
     private Path directory;
 
+    private final DeliveredLog log = new DeliveredLog(100, 1_000_000);
     private DurableLearnerStore store;
     private BackupEndpoint endpoint;
 
@@ -80,7 +81,7 @@ class BackupEndpointTests {
                 () -> Long.MAX_VALUE, () -> 1_000, null);
         checkpoints.put("", new LearnerSnapshot(1, LOG, Bytes.wrap(new byte[10])),
                 new ByteArrayInputStream(new byte[100]));
-        DeliveredLog log = new DeliveredLog(100, 1_000_000);
+
         log.nameLog(LOG);
         endpoint = new BackupEndpoint("orders", 0, directory, log, store, new Checkpoints(checkpoints));
     }
@@ -119,6 +120,16 @@ class BackupEndpointTests {
         assertThat(answer.getStatus()).isEqualTo(409);
         assertThat(answer.getBody()).asString().contains(file.getFileName() + " is damaged", "another learner");
         assertThat(directory.resolve("backup")).isEmptyDirectory();
+    }
+
+    @Test
+    void aLearnerThatWasRemovedGivesNoCopy() {
+        log.noMember("learner 0 is not in membership 3");
+
+        var answer = endpoint.begin("mine", null);
+
+        assertThat(answer.getStatus()).isEqualTo(409);
+        assertThat(answer.getBody()).asString().contains("learner 0 is not in membership 3");
     }
 
     @Test
