@@ -48,7 +48,7 @@ final class ReadBarrier {
                     + ", and the cluster has log " + point.logId() + " since a recovery; no learner has confirmed that"
                     + " the new log continues what the copy has applied"));
         }
-        return CompletableFuture.supplyAsync(() -> pass(endNanos),
-                CompletableFuture.delayedExecutor(AGAIN_MILLIS, TimeUnit.MILLISECONDS)).thenCompose(later -> later);
+        return CompletableFuture.completedFuture(endNanos).thenComposeAsync(this::pass,
+                CompletableFuture.delayedExecutor(AGAIN_MILLIS, TimeUnit.MILLISECONDS));
     }
 }
