@@ -201,6 +201,12 @@ public final class DeliveredLog {
         continuation = former;
     }
 
+    /** Whether it still goes by the name of a log that has ended, since no acceptor has named the new one yet. */
+    public boolean hasFormerName() {
+        Continuation former = continuation;
+        return former != null && former.ends(logId);
+    }
+
     /** Returns what a new log takes over that goes on after an instance of this one. */
     public Continuation continuedAfter(long instance) {
         return Continuation.of(logId, instance, continuation);

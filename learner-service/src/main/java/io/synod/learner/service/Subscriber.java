@@ -7,6 +7,7 @@ import io.synod.learner.log.Position;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.storage.RecordDamagedException;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 import jakarta.websocket.RemoteEndpoint;
 import java.io.IOException;
@@ -55,6 +56,7 @@ final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSocket {
     private long sent;
     /** The instance before which the client knows that everything was sent. */
     private long told;
+    private LogId toldLog = LogId.UNKNOWN;
 
     /** @param silenceNanosMax after how long without a sign of life the client is let go */
     Subscriber(
@@ -179,8 +181,11 @@ final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSocket {
                 LogWatch.letOthersRead();
                 continue;
             }
-            if (subscription.progress() && instance > told) {
+            // Nothing wakes a subscriber when the log gets its new name, so until then it looks again soon.
+            boolean looksSoon = delivered.hasFormerName() || delivered.paused() != null;
+            if (subscription.progress() && (instance > told || !delivered.logId().equals(toldLog))) {
                 told = instance;
+                toldLog = delivered.logId();
                 frames.progress(instance);
             }
             frames.flush();
@@ -189,7 +194,7 @@ final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSocket {
                 return SubscriptionEnd.Kind.LEARNER_STOPPED.end(why);
             }
             instance = NOT_BEHIND;
-            Position next = follower.await(position, delivered.paused() == null ? PING_NANOS : PAUSED_NANOS);
+            Position next = follower.await(position, looksSoon ? PAUSED_NANOS : PING_NANOS);
             String paused = delivered.paused();
             if (next == null && paused != null && !follower.isReleased()) {
                 return SubscriptionEnd.Kind.PAUSED.end(paused);

@@ -18,6 +18,8 @@ import io.synod.learner.log.LogWatch;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.LearnerStore;
 import io.synod.learner.storage.RecordDamagedException;
+import io.synod.protocol.LogId;
+import io.synod.protocol.membership.Continuation;
 import jakarta.websocket.RemoteEndpoint;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -90,6 +92,26 @@ class SubscriberTests {
                 watch.follow(null), TimeUnit.SECONDS.toNanos(60));
         subscriber.start(_ -> {});
         verify(remote, timeout(20_000)).sendText("{\"next\":3,\"logId\":\"" + log.logId() + "\"}");
+        subscriber.stop(SubscriptionEnd.Kind.DISCONNECTED);
+    }
+
+    @Test
+    void whoWantsToKnowIsToldOfTheLogThatContinuesThoughNothingIsDelivered() throws Exception {
+        LogId former = new LogId(0xE);
+        LogId next = new LogId(0xF);
+        log.nameLog(former);
+        log.takesOver(new Continuation(former, 1));
+        log.append(Deliveries.of(1));
+        when(socket.isOpen()).thenReturn(true);
+        when(socket.getId()).thenReturn("one");
+        Subscriber subscriber = new Subscriber(socket, remote,
+                new Frames.Json(remote, new ValueJson(new JsonMapper()), log),
+                log, Subscription.of(Map.of("from", new String[] {"1"}, "progress", new String[] {"true"}), log),
+                watch.follow(null), TimeUnit.SECONDS.toNanos(60));
+        subscriber.start(_ -> {});
+        verify(remote, timeout(20_000)).sendText("{\"next\":2,\"logId\":\"" + former + "\"}");
+        log.nameLog(next);
+        verify(remote, timeout(10_000)).sendText("{\"next\":2,\"logId\":\"" + next + "\"}");
         subscriber.stop(SubscriptionEnd.Kind.DISCONNECTED);
     }
 
