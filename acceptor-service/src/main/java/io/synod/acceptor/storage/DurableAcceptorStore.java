@@ -136,7 +136,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
         AcceptorTable.Loaded loaded = engine.load();
         opened.requireAllRecovered(loaded.commit(), reached, marks);
         if (loaded.inEarlierRejoin()) {
-            // To the others that is a store lost once more.  It holds only copies of what they have.
+            // To the others that is the same store lost once more, which their quorums bear.
             log.info("An earlier version left the store in {} in the middle of a rejoin: it rejoins anew, as {}", path,
                     fresh.storageId());
             engine.rejoinAnew(loaded.commit() + 1, fresh.storageId());

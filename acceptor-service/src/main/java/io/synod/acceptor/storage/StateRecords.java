@@ -181,7 +181,13 @@ final class StateRecords {
      * not complete that. The members that formed the log would count such a store, though it lacks what they decided.
      */
     boolean isInEarlierRejoin() {
-        return renewed.generation() > 1 && !(admitted && logId.isKnown());
+        return renewed.generation() > 1 && !(logId.isKnown() && (admitted || areFirstMembersDone()));
+    }
+
+    /** Whether a change of members has named the store instead, and all that the first members decided is trimmed. */
+    private boolean areFirstMembersDone() {
+        Memberships known = memberships;
+        return known != null && (known.number() > 2 || known.number() == 2 && trimPoint >= known.start() - 1);
     }
 
     /** Returns the keys of all records of the state but the identity and the last commit. */
