@@ -506,7 +506,7 @@ public class Acceptor implements Role {
      * @return why it cannot; null if it does
      */
     public @Nullable String rejoin(long nowNanos, Effects effects) {
-        String obstacle = formation.rejoin(effects);
+        String obstacle = rejoinView().stage() == RejoinView.Stage.ADMITTED ? null : formation.rejoin(effects);
         announce(nowNanos, effects);
         return obstacle;
     }

@@ -16,8 +16,8 @@ import io.synod.protocol.entry.LogEntry;
  */
 record LogLevel(int present, int next, long start) {
 
-    /** What a log begins with, unless its first batch says more. */
-    static final LogLevel FIRST = new LogLevel(Levels.CURRENT, Levels.CURRENT, 0);
+    /** What a log begins with, unless its first batch says more. Stored logs fix it, whichever level a build writes. */
+    static final LogLevel FIRST = new LogLevel(2, 2, 0);
 
     /** Returns what holds once the next instance is applied. */
     LogLevel at(long instance, Bytes batch) {

@@ -53,8 +53,10 @@ final class MemberChecks {
     private @Nullable RefusedException ofPlace(Place place, Membership next, long nowNanos) {
         NodeId node = place.node();
         if (node.equals(self)) {
-            return new RefusedException(node + " leads, so it runs where it is: stop it there, and start it at the new"
-                    + " address first");
+            // The only proposer is not heard at another address, since nobody would be there to tell the others of it.
+            return new RefusedException(node + " leads, so it runs where it is: "
+                    + (next.proposers().size() == 1 ? "add another proposer, then " : "")
+                    + "stop it there, and start it at the new address first");
         }
         if (!probes.isAt(node, next.addressOf(node), nowNanos)) {
             return place.notHeard();
@@ -92,7 +94,8 @@ final class MemberChecks {
         return holding >= needed ? null
                 : new RefusedException("only learners have the log up to instance " + trimmed + ", and " + holding
                         + " of those that stay say that they hold it, where " + needed
-                        + " must: start them, or add another learner and let it catch up first", true);
+                        + " must: start them, upgrade those of an earlier version, or add another learner and let it"
+                        + " catch up first", true);
     }
 
     private boolean isOfLog(Report report) {

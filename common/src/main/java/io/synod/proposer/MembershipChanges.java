@@ -106,6 +106,12 @@ final class MembershipChanges {
         if (refusal != null && rules.checksAllRoles()) {
             throw refusal;
         }
+        for (Member acceptor : view.members().acceptors()) {
+            // One that leaves still counts in the former instances, until they are trimmed.
+            if (!election.isSilent(acceptor.id(), nowNanos)) {
+                requireNoEarlierRejoin(acceptor);
+            }
+        }
         int ready = 0;
         for (Member acceptor : next.acceptors()) {
             requireNoEarlierRejoin(acceptor);
@@ -148,7 +154,8 @@ final class MembershipChanges {
         if (beacon != null && beacon.storageId().generation() > 1
                 && (beacon.status() == AcceptorBeacon.Status.REJOINING || !beacon.logId().isKnown())) {
             throw new MembershipChange.RefusedException("acceptor " + acceptor.id()
-                    + " is in the middle of a rejoin of an earlier version: restart it with this one, or remove it");
+                    + " is in the middle of a rejoin of an earlier version: restart it with this one;"
+                    + " or stop it, empty its directory, and remove it");
         }
     }
 

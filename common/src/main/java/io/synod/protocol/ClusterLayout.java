@@ -28,6 +28,13 @@ public record ClusterLayout(Ids acceptorIds, Ids proposerIds, Ids learnerIds, bo
         this(Ids.below(acceptors), Ids.below(proposers), Ids.below(learners), replicas);
     }
 
+    /** Returns the same with the proposers and learners of another layout too, unless either has replicas. */
+    public ClusterLayout withProposersAndLearnersOf(ClusterLayout other) {
+        return replicas || other.replicas ? this
+                : new ClusterLayout(acceptorIds, proposerIds.and(other.proposerIds), learnerIds.and(other.learnerIds),
+                        false);
+    }
+
     /** One more than the highest id of an acceptor: how many there are, unless ids are free in between. */
     public int acceptors() {
         return acceptorIds.end();

@@ -39,6 +39,11 @@ public record Ids(long low, long high) {
         return id < Long.SIZE ? new Ids(low | 1L << id, high) : new Ids(low, high | 1L << id);
     }
 
+    /** Returns these and the others. */
+    public Ids and(Ids others) {
+        return new Ids(low | others.low, high | others.high);
+    }
+
     public boolean contains(int id) {
         return id >= 0 && id <= MAX && ((id < Long.SIZE ? low : high) >>> id & 1) != 0;
     }

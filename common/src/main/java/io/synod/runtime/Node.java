@@ -201,7 +201,10 @@ public final class Node {
 
     /** Uses other memberships from now on, in what it sends and in what its roles do. */
     void adopt(Memberships recorded, long nowNanos) {
-        Memberships newMemberships = recorded.withOwn(settings.layout());
+        // The first change makes the leader's lists those of all, so a proposer keeps whomever acceptors list too.
+        Memberships newMemberships = recorded.withOwn(settings.type() == NodeType.PROPOSER
+                ? settings.layout().withProposersAndLearnersOf(recorded.newest().layout())
+                : settings.layout());
         Membership newest = newMemberships.newest();
         if (!settings.levels().speaks(newest.level())) {
             throw IncompatibleNodeException.ofLevel(newest.level(), settings.levels());
@@ -212,7 +215,10 @@ public final class Node {
             throw IncompatibleNodeException.ofQuorums(newest.quorums(), settings.quorums());
         }
         Continuation configured = settings.continuation();
-        if (configured != null && settings.type() != NodeType.CLIENT && newest.number() > 0
+        // Later memberships of a log that continues none tell nothing that the former ones did not.
+        boolean wasJudged = memberships.number() > 0 && memberships.logId().equals(newMemberships.logId())
+                && !newMemberships.continues().isKnown();
+        if (configured != null && settings.type() != NodeType.CLIENT && newest.number() > 0 && !wasJudged
                 && !rules.fits(newMemberships, configured)) {
             throw IncompatibleNodeException.ofContinuation(newMemberships, configured);
         }

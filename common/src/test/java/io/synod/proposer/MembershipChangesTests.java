@@ -102,12 +102,19 @@ class MembershipChangesTests {
     }
 
     @Test
-    void nothingButItsRemovalIsProposedWhileAnEarlierBuildRejoins() throws Exception {
+    void nothingIsProposedWhileAnEarlierBuildRejoinsButItsRemovalOnceItIsStopped() throws Exception {
         hear(1, new StorageId(2, 500), LOG, Status.REJOINING, PROMISED);
         assertThat(changes.rejoins(view.members(), NOW)).isNull();
         assertThatThrownBy(() -> check(remove(0)))
                 .hasMessageContaining("acceptor 1 is in the middle of a rejoin of an earlier version");
-        assertThat(check(remove(1)).acceptors()).hasSize(2);
+        assertThatThrownBy(() -> check(remove(1))).hasMessageContaining("or stop it, empty its directory");
+
+        long later = NOW + 10 * ProposerSettings.Timing.DEFAULT.leaderTimeoutNanos();
+        for (int acceptor : List.of(0, 2)) {
+            election.onBeacon(acceptor, 1, new AcceptorBeacon(store(acceptor), LOG, Status.VOTING, PROMISED,
+                    Ballot.NONE, 0, 0, 0, 0, 0, false), later);
+        }
+        assertThat(changes.check(remove(1), view, MembershipChangesTests::store, later).acceptors()).hasSize(2);
     }
 
     @Test

@@ -269,6 +269,37 @@ class MembershipExchangeTests {
         assertThat(alone.node.failure()).hasMessageContaining("continues no other");
     }
 
+    /** Such an acceptor kept no memberships, and told others later that the log continues none. */
+    @Test
+    void m16NobodyStopsForAContinuationThatAnEarlierBuildForgotInARejoin() {
+        Continuation continuation = new Continuation(new LogId(0xE), 12);
+        Memberships recovered = Memberships.formed(formed(Levels.CURRENT, 7).newest(), continuation);
+        Membership rejoined = recovered.newest().formed(List.of(new StorageId(2, 8)));
+        Memberships told = new Memberships(recovered.logId(), LogId.UNKNOWN, rejoined, 1, null, 1);
+        TestCluster.Host host = startContinuing(NodeType.LEARNER, continuation);
+        // In the end no membership names the store of that rejoin any more.
+        for (int number = 2; number <= 4; number++) {
+            adopt(host, told);
+            cluster.settle();
+            assertThat(host.node.failure()).isNull();
+            Membership first = recovered.newest();
+            told = told.decided(new Membership(number, first.level(), false, first.quorums(), 1, first.acceptors(),
+                    first.proposers(), first.learners()), Memberships.ALPHA, 2_000L * number);
+        }
+    }
+
+    /** Its lists become those of all with the first change, which a rejoin makes without an operator who names anybody. */
+    @Test
+    void aProposerKeepsTheLearnersAndProposersThatOnlyAcceptorsList() {
+        ClusterLayout ofAcceptors = new ClusterLayout(1, 3, 3, false);
+        adopt(proposer, Memberships.formed(Membership.configured(Levels.CURRENT, ofAcceptors, Quorums.majority(1), 2)
+                .formed(List.of(new StorageId(1, 7)))));
+        cluster.settle();
+        assertThat(proposer.node.failure()).isNull();
+        assertThat(proposer.node.memberships().newest().layout()).isEqualTo(ofAcceptors);
+        assertThat(proposer.node.memberships().newest().trimQuorum()).isEqualTo(2);
+    }
+
     /** The others have restarted with a configuration that lacks it, and no membership that they remember has it. */
     @Test
     void m24ANodeThatNobodyKnowsAnyMoreIsToldTheMembersAndNotActedOn() {

@@ -103,7 +103,16 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
      * members only the former log is known here, and no longer the instance.
      */
     public boolean continuesAs(Continuation configured) {
+        if (!continues.isKnown()) {
+            // An acceptor that rejoined under an earlier build forgot what its log continues, and told others so.
+            boolean mayBeForgotten = hasEarlierRejoin(newest) || previous != null && hasEarlierRejoin(previous);
+            return mayBeForgotten && !configured.ends(logId);
+        }
         return continues.equals(configured.log()) && (number() > 2 || previousStart - 1 == configured.instance());
+    }
+
+    private static boolean hasEarlierRejoin(Membership members) {
+        return members.acceptors().stream().anyMatch(acceptor -> acceptor.storageId().generation() > 1);
     }
 
     /** The number of the newest membership; 0 for a node that goes by its own configuration. */
