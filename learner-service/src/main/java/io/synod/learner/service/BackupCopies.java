@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ final class BackupCopies {
     private final LongSupplier nanos;
     /** When each copy was last used, by name, the least recently used first. */
     private final LinkedHashMap<String, Long> usedNanos = new LinkedHashMap<>();
+    private final Set<String> locked = new HashSet<>();
 
     /** @param area where the copies are made; what an earlier process left there is deleted */
     BackupCopies(Path area, LongSupplier nanos) throws IOException {
@@ -39,12 +42,27 @@ final class BackupCopies {
         return NAME.matcher(name).matches();
     }
 
+    /** Waits until nobody else has locked a name. Until {@link #unlock}, its copy does not go to make room for another. */
+    synchronized void lock(String name) throws InterruptedException {
+        while (!locked.add(name)) {
+            wait();
+        }
+    }
+
+    /** Ends {@link #lock}, which counts as a use of the copy. */
+    synchronized void unlock(String name) {
+        var _ = use(name);
+        locked.remove(name);
+        notifyAll();
+    }
+
     /** Returns an empty directory for a copy, in place of a former copy of that name. */
     synchronized Path begin(String name) throws IOException {
         drop(name);
         long now = nanos.getAsLong();
         for (String other : List.copyOf(usedNanos.keySet())) {
-            if (usedNanos.size() >= COPIES_MAX || now - usedNanos.getOrDefault(other, now) > UNUSED_MAX.toNanos()) {
+            boolean unused = now - usedNanos.getOrDefault(other, now) > UNUSED_MAX.toNanos();
+            if (!locked.contains(other) && (unused || usedNanos.size() >= COPIES_MAX)) {
                 drop(other);
             }
         }

@@ -1,5 +1,6 @@
 package io.synod.learner.service;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.synod.http.ProblemType;
 import io.synod.http.Problems;
 import io.synod.learner.log.DeliveredLog;
@@ -39,10 +40,16 @@ import org.springframework.util.MimeType;
  * {@code /actuator/backup}: copies what this learner holds, as files that a learner of a new cluster can start on. {@code POST} with
  * {@code {"copy": NAME}} takes a copy, by links, while the learner goes on, reads all of it, and lists the files;
  * {@code GET /actuator/backup/PATH?copy=NAME} gives one; {@code POST} with {@code {"copy": NAME, "drop": true}} drops the copy. Each
- * caller makes up a name of its own. Callers that name no copy share one.
+ * caller makes up a name of its own. Callers that name no copy, as earlier builds of the command line, share one; they get no checksums,
+ * and a large copy is not read for them.
  */
 @Endpoint(id = "backup")
 public final class BackupEndpoint {
+
+    /**
+     * The largest copy that is read for a caller that names none. Such callers wait one minute for the answer, and this much takes seconds.
+     */
+    static final long UNNAMED_READ_BYTES_MAX = 128L << 20;
 
     private static final Logger logger = LoggerFactory.getLogger(BackupEndpoint.class);
     private static final MimeType PROBLEM = MediaType.APPLICATION_PROBLEM_JSON;
@@ -51,9 +58,10 @@ public final class BackupEndpoint {
      * A file of the copy.
      *
      * @param path below the learner's data directory
-     * @param sha256 of its bytes, in hexadecimal digits
+     * @param sha256 of its bytes, in hexadecimal digits; null for a caller that names no copy
      */
-    public record BackupFile(String path, long bytes, String sha256) {}
+    public record BackupFile(String path, long bytes,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String sha256) {}
 
     /**
      * A copy.
@@ -61,13 +69,16 @@ public final class BackupEndpoint {
      * @param cluster the cluster's name
      * @param learner the learner's id
      * @param log the log
-     * @param first the first instance in it
-     * @param instance the last instance in it
+     * @param first the first instance in it; 0 if the copy was not read
+     * @param instance the last instance that is certainly in it
      * @param continues log and instance, then the same of former logs: what {@code paxos.cluster.continues} is to be where a log begins
      *     from it
      */
     public record Backup(String cluster, int learner, String log, long first, long instance, String continues,
             List<BackupFile> files) {}
+
+    /** A copy on the disk, and the last instance that was durable before it was taken. */
+    private record Taken(Path directory, long stored) {}
 
     private final String cluster;
     private final int learner;
@@ -100,10 +111,24 @@ public final class BackupEndpoint {
             return problem(HttpStatus.BAD_REQUEST, ProblemType.BAD_REQUEST,
                     "copy is a name of up to 64 letters, digits and hyphens");
         }
-        if (Boolean.TRUE.equals(drop)) {
-            drop(name);
-            return new WebEndpointResponse<>(HttpStatus.NO_CONTENT.value());
+        try {
+            copies.lock(name);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return problem(HttpStatus.SERVICE_UNAVAILABLE, ProblemType.UNAVAILABLE, "this learner is stopping");
         }
+        try {
+            if (Boolean.TRUE.equals(drop)) {
+                drop(name);
+                return new WebEndpointResponse<>(HttpStatus.NO_CONTENT.value());
+            }
+            return offer(name);
+        } finally {
+            copies.unlock(name);
+        }
+    }
+
+    private WebEndpointResponse<Object> offer(String name) {
         if (!(store instanceof DurableLearnerStore durable)) {
             return refused(ProblemType.NO_STORE, "this learner keeps its log in memory (paxos.learner.storage)");
         }
@@ -126,47 +151,55 @@ public final class BackupEndpoint {
         }
     }
 
-    private synchronized Path take(String name, DurableLearnerStore durable) throws IOException {
+    private synchronized Taken take(String name, DurableLearnerStore durable) throws IOException {
         Path directory = copies.begin(name);
         // The checkpoints come first, since one that is stored after the log was copied may lie beyond its end.
         checkpoints.linkNewest(Files.createDirectory(directory.resolve(CheckpointStore.DIRECTORY)));
+        long stored = durable.stored();
         durable.copyTo(directory.resolve("store"));
-        return directory;
+        return new Taken(directory, stored);
     }
 
-    private WebEndpointResponse<Object> describe(String name, Path directory) throws IOException {
-        CopyCheck.Held held;
+    private WebEndpointResponse<Object> describe(String name, Taken copy) throws IOException {
+        boolean named = !name.isEmpty();
+        List<BackupFile> files = files(copy.directory(), named);
+        if (!named && files.stream().mapToLong(BackupFile::bytes).sum() > UNNAMED_READ_BYTES_MAX) {
+            logger.warn("A backup gets a copy that was not checked, since its caller would not wait for that:"
+                    + " upgrade the command line");
+            return described(0, copy.stored(), files);
+        }
         try {
-            held = CopyCheck.read(directory);
+            CopyCheck.Held held = CopyCheck.read(copy.directory());
+            return described(held.first(), held.last(), files);
         } catch (IOException e) {
-            if (copies.use(name) == null) {
-                throw new IOException("another backup has dropped it", e);
-            }
             drop(name);
             logger.error("A backup was refused, since not all that is stored here can be read: {}", e.getMessage());
             return refused(ProblemType.DAMAGED, "not all that this learner stored can be read (" + e.getMessage()
                     + "): take the copy of another learner");
         }
-        return new WebEndpointResponse<>(new Backup(cluster, learner, log.logId().toString(), held.first(), held.last(),
-                log.continuedAfter(held.last()).toString(), files(directory)));
     }
 
-    private static List<BackupFile> files(Path directory) throws IOException {
+    private WebEndpointResponse<Object> described(long first, long last, List<BackupFile> files) {
+        return new WebEndpointResponse<>(new Backup(cluster, learner, log.logId().toString(), first, last,
+                log.continuedAfter(last).toString(), files));
+    }
+
+    private static List<BackupFile> files(Path directory, boolean withChecksums) throws IOException {
         List<BackupFile> files = new ArrayList<>();
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
-                files.add(listed(directory, file));
+                files.add(new BackupFile(directory.relativize(file).toString(), Files.size(file),
+                        withChecksums ? checksum(file) : null));
             }
         }
         return files;
     }
 
-    private static BackupFile listed(Path directory, Path file) throws IOException {
+    private static String checksum(Path file) throws IOException {
         MessageDigest digest = sha256();
         try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
-            long bytes = in.transferTo(OutputStream.nullOutputStream());
-            return new BackupFile(directory.relativize(file).toString(), bytes,
-                    HexFormat.of().formatHex(digest.digest()));
+            in.transferTo(OutputStream.nullOutputStream());
+            return HexFormat.of().formatHex(digest.digest());
         }
     }
 
@@ -192,7 +225,7 @@ public final class BackupEndpoint {
         return new WebEndpointResponse<>(HttpStatus.NOT_FOUND.value());
     }
 
-    private synchronized void drop(String name) {
+    private void drop(String name) {
         try {
             copies.drop(name);
         } catch (IOException e) {

@@ -57,6 +57,19 @@ class BackupCopiesTests {
     }
 
     @Test
+    void aLockedCopyNeitherGoesForAnotherNorHoldsItUp() throws Exception {
+        BackupCopies copies = open();
+        copies.lock("read");
+        Path read = copies.begin("read");
+        nanos.addAndGet(BackupCopies.UNUSED_MAX.toNanos() + 1);
+        copies.lock("other");
+        copies.begin("other");
+        copies.unlock("read");
+        copies.begin("later");
+        assertThat(read).exists();
+    }
+
+    @Test
     void aStartDeletesTheCopiesOfAnEarlierProcess() throws IOException {
         Path left = open().begin("left");
         assertThat(open().use("left")).isNull();

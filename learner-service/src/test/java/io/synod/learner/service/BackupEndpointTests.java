@@ -7,6 +7,7 @@ import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.StoreDamage;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.service.BackupEndpoint.Backup;
+import io.synod.learner.service.BackupEndpoint.BackupFile;
 import io.synod.learner.storage.CheckpointStore;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.DurableLearnerStore;
@@ -20,13 +21,18 @@ import io.synod.storage.CommitTag;
 import io.synod.storage.StoreIdentity;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +126,52 @@ class BackupEndpointTests {
         assertThat(answer.getStatus()).isEqualTo(409);
         assertThat(answer.getBody()).asString().contains(file.getFileName() + " is damaged", "another learner");
         assertThat(directory.resolve("backup")).isEmptyDirectory();
+    }
+
+    @Test
+    void callersThatShareACopyEachGetAWholeList() throws Exception {
+        Callable<Void> caller = () -> {
+            for (int round = 0; round < 15; round++) {
+                var answer = endpoint.begin(null, null);
+                assertThat(answer.getBody()).isInstanceOfSatisfying(Backup.class,
+                        backup -> assertThat(backup.files()).extracting(BackupFile::path).contains(
+                                "checkpoints/00000000000000000001.checkpoint", "store/engine/CURRENT",
+                                "store/identity.properties"));
+                endpoint.begin(null, true);
+            }
+            return null;
+        };
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            for (Future<Void> ended : threads.invokeAll(List.of(caller, caller, caller))) {
+                ended.get();
+            }
+        }
+    }
+
+    @Test
+    void aCallerThatNamesNoCopyGetsNoChecksums() {
+        Backup backup = (Backup) Objects.requireNonNull(endpoint.begin(null, null).getBody());
+
+        assertThat(backup.continues()).isEqualTo("0000000000000abc:1");
+        assertThat(backup.files()).isNotEmpty().allSatisfy(file -> {
+            assertThat(file.sha256()).isNull();
+            assertThat(Objects.requireNonNull(endpoint.file(null, file.path()).getBody()).contentLength())
+                    .isEqualTo(file.bytes());
+        });
+    }
+
+    @Test
+    void aLargeCopyIsReadOnlyForACallerThatNamesIt() throws IOException {
+        Path checkpoint = directory.resolve("checkpoints/00000000000000000001.checkpoint");
+        try (RandomAccessFile file = new RandomAccessFile(checkpoint.toFile(), "rw")) {
+            file.setLength(file.length() + 1);
+            assertThat(endpoint.begin(null, null).getStatus()).isEqualTo(409);
+            file.setLength(BackupEndpoint.UNNAMED_READ_BYTES_MAX + 1);
+        }
+
+        assertThat(endpoint.begin(null, null).getBody()).isInstanceOfSatisfying(Backup.class,
+                backup -> assertThat(backup.continues()).isEqualTo("0000000000000abc:1"));
+        assertThat(endpoint.begin("mine", null).getStatus()).isEqualTo(409);
     }
 
     @Test
