@@ -32,10 +32,7 @@ record Remains(ClusterState state, List<Integer> lostAcceptors, List<Integer> lo
         requireMembers("--lost", lostAcceptors, RoleType.ACCEPTOR, "acceptor");
         requireMembers("--lost-learners", lostLearners, RoleType.LEARNER, "learner");
         requireLoss();
-        if (learners().stream().allMatch(learner -> learner.durable() < 1)) {
-            throw new CommandFailure(ExitStatus.UNREACHABLE,
-                    "no learner says what it has: ./synod up starts them; without any, only a backup helps (synod restore)");
-        }
+        requireSomeLog();
         requireLearnersHeard();
         requireOneLog();
     }
@@ -67,18 +64,33 @@ record Remains(ClusterState state, List<Integer> lostAcceptors, List<Integer> lo
         }
     }
 
+    private void requireSomeLog() {
+        if (learners().stream().allMatch(learner -> learner.durable() < 1)) {
+            List<ServiceState> unheard = unheardLearners();
+            throw new CommandFailure(ExitStatus.UNREACHABLE, unheard.isEmpty()
+                    ? "no learner that is left has any of the log: only a backup helps (synod restore)"
+                    : "no learner says what it has, and " + absent(unheard) + ": run " + restarts(unheard)
+                            + " first; without any learner, only a backup helps (synod restore)");
+        }
+    }
+
     private void requireLearnersHeard() {
-        List<ServiceState> unheard =
-                learners().stream().filter(learner -> learner.durable() < 0 && hasStore.test(learner.name())).toList();
+        List<ServiceState> unheard = unheardLearners();
         if (!unheard.isEmpty()) {
-            // The advice is not "up", which would wait for a leader that cannot come without a quorum.
-            String starts = unheard.stream()
-                    .map(learner -> "./synod restart " + learner.name().type() + " " + learner.name().id())
-                    .collect(Collectors.joining(" and "));
             throw new CommandFailure(ExitStatus.REFUSED, absent(unheard)
-                    + ", and may have more of the log than the learners that answer: run " + starts
+                    + ", and may have more of the log than the learners that answer: run " + restarts(unheard)
                     + " first; --lost-learners " + ids(unheard) + " gives that up");
         }
+    }
+
+    private List<ServiceState> unheardLearners() {
+        return learners().stream().filter(learner -> learner.durable() < 0 && hasStore.test(learner.name())).toList();
+    }
+
+    /** The advice is not "up", which would wait for a leader that cannot come without a quorum. */
+    private static String restarts(List<ServiceState> services) {
+        return services.stream().map(service -> "./synod restart " + service.name().type() + " " + service.name().id())
+                .collect(Collectors.joining(" and "));
     }
 
     /** Instances of different logs cannot be compared, so the furthest learner would be chosen by chance. */

@@ -43,6 +43,22 @@ class RemainsTests {
     }
 
     @Test
+    void theOnlyLearnerIsToBeRestartedIfItIsDown() {
+        assertThatThrownBy(remains(List.of(), survivor(15, 15, 0), down(NodeType.LEARNER, 0))::requireRecoverable)
+                .hasMessageContainingAll("learner-0 is down", "./synod restart learner 0")
+                .hasMessageNotContaining("synod up").isInstanceOfSatisfying(CommandFailure.class,
+                        failure -> assertThat(failure.status()).isEqualTo(ExitStatus.UNREACHABLE));
+    }
+
+    @Test
+    void whereNoLearnerHasAnythingOnlyABackupHelps() {
+        Remains remains = remains(List.of(1), survivor(15, 15, 0), learner(0, LOG, 0), down(NodeType.LEARNER, 1));
+        assertThatThrownBy(remains::requireRecoverable).hasMessageContaining("synod restore")
+                .hasMessageNotContainingAny("synod up", "synod restart").isInstanceOfSatisfying(CommandFailure.class,
+                        failure -> assertThat(failure.status()).isEqualTo(ExitStatus.UNREACHABLE));
+    }
+
+    @Test
     void aLearnerWithoutAStoreIsNotWaitedFor() {
         ClusterState state = state(survivor(15, 15, 0), learner(0, LOG, 15), down(NodeType.LEARNER, 1));
         assertThatCode(new Remains(state, List.of(0, 1), List.of(), name -> name.id() == 0)::requireRecoverable)
