@@ -163,8 +163,10 @@ public final class BackupDirectory {
 
     /** Earlier builds replaced any backup and synced nothing, so what one of them left may be the only good copy. */
     private void clearLeftover(BackupNote next) throws IOException {
-        Backup leftover = Backup.readIfSound(former);
-        if (leftover != null && Replacement.of(leftover, next).loss().compareTo(Replacement.Loss.EXPIRED) > 0) {
+        // A deletion takes the note first, and begins only when the successor is in place.
+        boolean halfDeleted = !Backup.hasNote(former) && Backup.readIfSound(learner) != null;
+        if (holdsFiles(former) && !halfDeleted
+                && Replacement.of(Backup.readIfSound(former), next).loss().compareTo(Replacement.Loss.EXPIRED) > 0) {
             keep(former);
         } else {
             delete(former);

@@ -134,6 +134,35 @@ class BackupDirectoryTests {
         assertThat(notesKept(path)).extracting(BackupNote::continues).containsExactly(new Continuation(LOG, 42));
     }
 
+    @Test
+    void aHalfReplacedBackupWhoseNoteIsDamagedIsKept() throws IOException {
+        backUp(directory(path), new Continuation(LOG, 42), false);
+        Files.writeString(leaveHalfReplaced().resolve(BackupNote.FILE), "");
+
+        backUp(directory(path), new Continuation(LOG, 43), false);
+
+        assertThat(path.resolve("kept-unknown/learner/store/values")).hasContent("the only copy");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHalfReplacedBackupWithoutANoteGoesOnlyIfItsSuccessorWasInPlace(boolean succeeded) throws IOException {
+        if (succeeded) {
+            backUp(directory(path), new Continuation(LOG, 42), false);
+        }
+        leaveHalfReplaced();
+
+        backUp(directory(path), new Continuation(LOG, 43), false);
+
+        assertThat(Files.exists(path.resolve("kept-unknown/learner/store/values"))).isEqualTo(!succeeded);
+    }
+
+    private Path leaveHalfReplaced() throws IOException {
+        Path former = path.resolve("learner.old");
+        Files.writeString(Files.createDirectories(former.resolve("store")).resolve("values"), "the only copy");
+        return former;
+    }
+
     private List<BackupNote> notesKept(Path at) throws IOException {
         List<BackupNote> notes = new ArrayList<>();
         for (Path kept : Disk.tree(at)) {
