@@ -83,7 +83,8 @@ public record Backup(Path path, BackupNote note) {
                 : FOLDERS.stream().anyMatch(folder -> file.startsWith(folder + "/"));
     }
 
-    private List<String> present() throws IOException {
+    /** Returns the files that are there, but for the note. */
+    List<String> present() throws IOException {
         Path real = path.toRealPath();
         return Disk.tree(real).stream().filter(file -> !Files.isDirectory(file))
                 .map(file -> real.relativize(file).toString()).filter(file -> !file.equals(BackupNote.FILE)).toList();
@@ -94,6 +95,20 @@ public record Backup(Path path, BackupNote note) {
         FileSum identity = later.files().get(IDENTITY);
         return identity != null && (hasChecksums() ? identity.equals(note.files().get(IDENTITY))
                 : identity.difference(path.resolve(IDENTITY)).isEmpty());
+    }
+
+    /** Returns whether another backup has the same note, and the same files byte for byte. */
+    boolean isRepeatedBy(Backup other) throws IOException {
+        List<String> files = present();
+        if (!note.equals(other.note) || !files.equals(other.present())) {
+            return false;
+        }
+        for (String file : files) {
+            if (Files.mismatch(path.resolve(file), other.path.resolve(file)) >= 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**

@@ -115,9 +115,16 @@ public final class BackupDirectory {
         }
     }
 
-    /** Returns what would be lost if a new backup took the place of the one that is here. */
+    /**
+     * Returns what would be lost if a new backup took the place of the one that is here.
+     *
+     * @param next if it lists no files, they must have been gathered
+     */
     public Replacement replacementBy(BackupNote next) throws IOException {
-        return holdsFiles(learner) ? Replacement.of(Backup.readIfSound(learner), next) : Replacement.HARMLESS;
+        Backup present = Backup.readIfSound(learner);
+        boolean repeated =
+                present != null && next.files().isEmpty() && present.isRepeatedBy(new Backup(gathered, next));
+        return holdsFiles(learner) && !repeated ? Replacement.of(present, next) : Replacement.HARMLESS;
     }
 
     private static boolean holdsFiles(Path directory) throws IOException {

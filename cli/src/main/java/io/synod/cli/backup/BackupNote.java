@@ -114,6 +114,11 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
         return new BackupNote(cluster, learner, continues, instance, files);
     }
 
+    /** Returns the same note for files that nobody has read, whose checksums would vouch for bytes that may be damaged. */
+    public BackupNote withoutFiles() {
+        return new BackupNote(cluster, learner, continues, first, Map.of());
+    }
+
     /** Returns whether this backup goes as far as another: in the same log, or in one that took all of the other's over. */
     boolean reachesEndOf(BackupNote other) {
         return continues.lastOf(other.continues.log()) >= other.continues.instance();

@@ -93,18 +93,26 @@ public final class LearnerCopy implements AutoCloseable {
         for (Map.Entry<String, FileSum> file : new TreeMap<>(offered.files()).entrySet()) {
             Path to = target.resolve(file.getKey());
             Files.createDirectories(to.getParent());
-            files.put(file.getKey(), reuse(former.resolve(file.getKey()), file.getValue(), to) ? file.getValue()
-                    : fetch(file.getKey(), file.getValue(), to));
+            Path before = former.resolve(file.getKey());
+            FileSum sum = file.getValue();
+            if (sum.sha256().isEmpty()) {
+                sum = fetch(file.getKey(), sum, to);
+                // The former backup may be kept, and then takes room only for the files that differ.
+                reuse(before, sum, to);
+            } else if (!reuse(before, sum, to)) {
+                fetch(file.getKey(), sum, to);
+            }
+            files.put(file.getKey(), sum);
         }
         return new Backup(target,
                 new BackupNote(offered.cluster(), offered.learner(), offered.continues(), offered.first(), files));
     }
 
     private static boolean reuse(Path before, FileSum sum, Path to) throws IOException {
-        if (sum.sha256().isEmpty() || !Files.isRegularFile(before, LinkOption.NOFOLLOW_LINKS)
-                || !sum.difference(before).isEmpty()) {
+        if (!Files.isRegularFile(before, LinkOption.NOFOLLOW_LINKS) || !sum.difference(before).isEmpty()) {
             return false;
         }
+        Files.deleteIfExists(to);
         try {
             Files.createLink(to, before);
         } catch (IOException | UnsupportedOperationException _) {

@@ -18,7 +18,9 @@ public record Replacement(Loss loss, String words) {
         NOTHING,
         /** The learner's retention has dropped the first instances, as it was told to. */
         EXPIRED,
-        /** Nobody can tell what the former directory holds. */
+        /** The former backup may be the last copy of an application's checkpoint. */
+        CHECKPOINTS,
+        /** Nobody can tell what one of the two holds, or why the new one lacks some of the former. */
         UNKNOWN,
         /** The former backup may be the last copy of instances that nobody has asked to drop. */
         INSTANCES
@@ -26,7 +28,12 @@ public record Replacement(Loss loss, String words) {
 
     static final Replacement HARMLESS = new Replacement(Loss.NOTHING, "");
 
-    /** @param former null for files whose note is missing or damaged */
+    /**
+     * Compares two backups.
+     *
+     * @param former null for files whose note is missing or damaged
+     * @param next lists no files if nobody has read them
+     */
     static Replacement of(@Nullable Backup former, BackupNote next) throws IOException {
         if (former == null) {
             return new Replacement(Loss.UNKNOWN, "the former backup has no " + BackupNote.FILE + " that can be read");
@@ -45,6 +52,19 @@ public record Replacement(Loss loss, String words) {
         if (!foreign.isEmpty()) {
             return new Replacement(Loss.UNKNOWN,
                     "the former backup has files that no backup wrote, such as " + foreign.getFirst());
+        }
+        if (next.files().isEmpty()) {
+            return new Replacement(Loss.UNKNOWN, "the new backup is unchecked, and may lack some of the former one");
+        }
+        // A jump to a peer's snapshot always leaves such a gap, and the store does not note that it has jumped.
+        if (next.first() > note.continues().instance() + 1) {
+            return new Replacement(Loss.UNKNOWN, both + ", and the two do not join: the learner has jumped to a peer's"
+                    + " snapshot, or its retention is shorter than the time between backups");
+        }
+        List<String> lacked = CheckpointFile.notSuperseded(former.present(), next.files().keySet());
+        if (!lacked.isEmpty()) {
+            return new Replacement(Loss.CHECKPOINTS, "the former backup has " + String.join(", ", lacked)
+                    + ", and the learner has no checkpoint of the same name that is as late");
         }
         return next.beginsAfter(note)
                 ? new Replacement(Loss.EXPIRED,

@@ -96,14 +96,14 @@ public final class BackupCommand implements Callable<Integer> {
             directory.replace(note, switch (replacement.loss()) {
                 case NOTHING -> false;
                 case EXPIRED -> keepFormer;
-                case UNKNOWN, INSTANCES -> true;
+                case CHECKPOINTS, UNKNOWN, INSTANCES -> true;
             });
             return target + " holds log " + note.continues().log() + " up to instance " + note.continues().instance()
                     + "; " + copy.travelled() + " bytes travelled";
         }
     }
 
-    /** Returns the note of a new backup that is whole and may be put in place, and leaves nothing of any other. */
+    /** Returns the note of a new backup that may be put in place, and leaves nothing of any other. */
     private BackupNote gather(BackupDirectory directory, LearnerCopy copy, Rest rest) throws IOException {
         BackupNote offered = copy.take();
         requireAllowed(directory, offered);
@@ -115,7 +115,7 @@ public final class BackupCommand implements Callable<Integer> {
             if (!BackupCheck.canRead()) {
                 say(rest.name() + " is of an earlier version, which does not check its copy, and the learner's program"
                         + " is not installed here to do that: upgrade the learner");
-                return gathered.note();
+                return gathered.note().withoutFiles();
             }
             BackupNote note = BackupCheck.requireReadable(gathered, "the copy of " + rest.name());
             // An earlier build does not say where its log begins, so that is known only now.

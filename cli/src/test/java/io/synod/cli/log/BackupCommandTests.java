@@ -179,6 +179,56 @@ class BackupCommandTests {
         assertThat(verify(target().resolve(KEPT)).out()).contains("from instance 50");
     }
 
+    /** A learner that jumps to a peer's snapshot keeps its store's identity. */
+    @ParameterizedTest
+    @CsvSource({"101, false", "102, true"})
+    void aFormerBackupThatTheNewOneDoesNotJoinIsKept(long first, boolean kept) throws IOException {
+        learner.continues = "00000000000000aa:500";
+        learner.first = first;
+        learner.files.put(SORTED, "later instances");
+
+        Result result = backup();
+
+        assertThat(result.exit()).isZero();
+        assertThat(held(target())).isEqualTo(learner.files);
+        assertThat(entries().contains(KEPT)).isEqualTo(kept);
+        if (kept) {
+            assertThat(result.err()).contains("do not join", KEPT).doesNotContain("retention has dropped");
+            assertThat(held(target().resolve(KEPT))).isEqualTo(former);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"store/engine/OPTIONS, 1", "checkpoints/00000000000000000039.checkpoint, 1",
+            "checkpoints/00000000000000000090-6162.checkpoint, 1", "store/engine/OPTIONS, 50"})
+    void aFormerBackupWithACheckpointThatTheNewOneLacksIsKept(String instead, long first) throws IOException {
+        learner.first = first;
+        learner.files.remove(CHECKPOINT);
+        learner.files.put(instead, "other");
+
+        Result result = backup();
+
+        assertThat(result.exit()).isZero();
+        assertThat(result.err()).contains(CHECKPOINT, KEPT);
+        assertThat(held(target())).isEqualTo(learner.files);
+        assertThat(held(target().resolve(KEPT))).isEqualTo(former);
+    }
+
+    @Test
+    void aLaterCheckpointTakesThePlaceOfOneOfItsName() throws IOException {
+        String named = "checkpoints/00000000000000000050-6162.checkpoint";
+        learner.files.put(named, "books 1");
+        assertThat(backup().err()).isEmpty();
+        learner.files.keySet().removeAll(List.of(CHECKPOINT, named));
+        learner.files.putAll(Map.of("checkpoints/00000000000000000041.checkpoint", "balance 13",
+                "checkpoints/00000000000000000100-6162.checkpoint", "books 2"));
+
+        assertThat(backup().err()).isEmpty();
+
+        assertThat(held(target())).isEqualTo(learner.files);
+        assertThat(entries()).containsExactly("backup.lock", "learner");
+    }
+
     @Test
     void aFileThatChangesOnItsWayFailsTheBackupAndLeavesTheFormer() throws IOException {
         learner.files.put(CURRENT, "manifest 2");
@@ -201,12 +251,69 @@ class BackupCommandTests {
     }
 
     @Test
-    void nothingIsTakenFromTheFormerBackupWhereTheLearnerListsNoChecksums() throws IOException {
+    void aCopyThatNobodyHasReadGetsNoChecksumsAndDisplacesNothing() throws IOException {
+        learner.checks = false;
+        learner.continues = "00000000000000aa:500";
+        learner.files.putAll(Map.of(IDENTITY, "store 2", SORTED, "instances 400 to 500"));
+
+        Result result = backup();
+
+        assertThat(result.exit()).isZero();
+        assertThat(result.err()).contains("upgrade the learner", KEPT);
+        assertThat(held(target())).isEqualTo(learner.files);
+        assertThat(held(target().resolve(KEPT))).isEqualTo(former);
+        assertThat(verify(target().resolve(KEPT)).exit()).isZero();
+        assertThat(verify(target()).exit()).isEqualTo(1);
+        assertThat(verify(target()).err()).contains("only the learner's program can check it");
+    }
+
+    @Test
+    void copiesThatNobodyHasReadShareTheirEqualFilesAndAreKeptOnlyIfTheyDiffer() throws IOException {
+        learner.checks = false;
+        assertThat(backup().exit()).isZero();
+        assertThat(backup().exit()).isZero();
+        assertThat(entries()).containsExactly("backup.lock", KEPT, "learner");
+
+        learner.files.put(CURRENT, "manifest 2");
+        assertThat(backup().exit()).isZero();
+
+        Path kept = target().resolve(KEPT + "-2");
+        assertThat(held(kept)).isEqualTo(former);
+        assertThat(held(target())).isEqualTo(learner.files);
+        assertThat(Files.isSameFile(kept.resolve("learner/" + SORTED), target().resolve("learner/" + SORTED))).isTrue();
+    }
+
+    @Test
+    void theCopyOfAnEarlierLearnerIsFetchedWholeAndReadByTheLearnersProgram() throws IOException {
         learner.checks = false;
         Damage.FLIPPED.inflict(target().resolve("learner").resolve(SORTED));
-        assertThat(backup().exit()).isZero();
+        try (StubReader _ = new StubReader(directory, "00000000000000aa 1 100", 0)) {
+            Result result = backup();
+            assertThat(result.exit()).isZero();
+            assertThat(result.err()).isEmpty();
+        }
+        assertThat(learner.fetched).containsExactlyInAnyOrderElementsOf(former.keySet());
         assertThat(held(target())).isEqualTo(former);
+        assertThat(entries()).containsExactly("backup.lock", "learner");
         assertThat(verify(target()).exit()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            00000000000000aa 50 100 | 0 | 3 | in another store that begins later
+            000010.sst is corrupt   | 3 | 1 | is damaged: 000010.sst is corrupt
+            """)
+    void whatTheLearnersProgramFindsInTheCopyOfAnEarlierLearnerSparesTheFormerBackup(String says, int status, int exit,
+            String why) throws IOException {
+        learner.checks = false;
+        learner.files.putAll(Map.of(IDENTITY, "store 2", SORTED, "other instances"));
+        try (StubReader _ = new StubReader(directory, says, status)) {
+            Result result = backup();
+            assertThat(result.exit()).isEqualTo(exit);
+            assertThat(result.err()).contains(why);
+        }
+        assertThat(held(target())).isEqualTo(former);
+        assertThat(entries()).containsExactly("backup.lock", "learner");
     }
 
     @Test

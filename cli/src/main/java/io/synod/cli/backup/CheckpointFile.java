@@ -1,0 +1,34 @@
+package io.synod.cli.backup;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * An application's checkpoint in a backup, as far as the name of its file tells.
+ *
+ * @param path below the learner's directory
+ * @param instance in twenty digits, so that texts are in the order of their numbers
+ * @param name the checkpoint's name as the path spells it; empty for none
+ */
+record CheckpointFile(String path, String instance, String name) {
+
+    private static final Pattern PATH = Pattern.compile("checkpoints/(\\d{20})-?([^/]*)\\.checkpoint");
+
+    /** Returns the checkpoints among the former paths for which the next paths have none of the same name at that instance or later. */
+    static List<String> notSuperseded(Collection<String> former, Collection<String> next) {
+        List<CheckpointFile> successors = among(next);
+        return among(former).stream().filter(file -> successors.stream().noneMatch(file::isSupersededBy))
+                .map(CheckpointFile::path).toList();
+    }
+
+    private static List<CheckpointFile> among(Collection<String> paths) {
+        return paths.stream().map(PATH::matcher).filter(Matcher::matches)
+                .map(path -> new CheckpointFile(path.group(), path.group(1), path.group(2))).toList();
+    }
+
+    private boolean isSupersededBy(CheckpointFile other) {
+        return name.equals(other.name) && instance.compareTo(other.instance) <= 0;
+    }
+}
