@@ -148,6 +148,14 @@ final class PhaseOne {
         return true;
     }
 
+    /** Takes only the trim point of a page that does not count here: what any acceptor has trimmed is not proposed (rule S4). */
+    void noteTrimPoint(PromisePage page) {
+        if (page.ballot().equals(ballot) && page.logId().equals(logId)
+                && page.trimPoint() < ProtocolLimits.INSTANCE_MAX) {
+            trimPoint = Math.max(trimPoint, rules.decidedThrough(0, page.trimPoint()));
+        }
+    }
+
     private boolean noteStorageIds(int acceptor, List<StorageId> named) {
         StorageId[] known = storageIds[acceptor];
         if (known == null) {

@@ -256,6 +256,9 @@ public class Proposer implements Role {
         }
         if (deciding != null && deciding.number() > 0
                 && !rules.isOfMember(deciding, acceptor, received.storageId())) {
+            current.noteTrimPoint(received);
+            known.noteWatermark(current.trimFloor());
+            trimTo(current.trimFloor());
             return;
         }
         PromisePage page = deciding == null ? received : PhaseOne.ofMembers(received, deciding);

@@ -97,6 +97,10 @@ final class Reproposals {
     }
 
     void onPage(int acceptor, PromisePage page, long nowNanos) {
+        if (request != null) {
+            // The phase 1 of the next range begins without what this one was told.
+            request.leadership.noteTrimPoint(page);
+        }
         if (pages != null) {
             pages.onPage(acceptor, page, nowNanos);
         }
@@ -129,8 +133,8 @@ final class Reproposals {
         }
         endRangeIfDone(nowNanos);
         PhaseOne range = pages;
-        if (range != null) {
-            range.raiseFloor(Math.min(last, range.trimFloor()));
+        if (range != null && request != null) {
+            range.raiseFloor(Math.min(last, Math.max(range.trimFloor(), request.leadership.trimFloor())));
             while (range.floor() < last && range.covers(range.floor() + 1)) {
                 propose(range, range.floor() + 1, firstOwn, members, nowNanos, out);
             }
