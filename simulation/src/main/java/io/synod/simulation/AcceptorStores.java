@@ -124,7 +124,7 @@ final class AcceptorStores {
     /** Returns whether an acceptor has the store with which it decides an instance, or will form the log with the one it has. */
     boolean isIntact(int acceptor, long instance) {
         // One that could not join the log before another forgot may never learn that all have noted it.
-        return members().votes(acceptor, usable[acceptor], instance)
+        return (usable[acceptor].isKnown() && members().votes(acceptor, usable[acceptor], instance))
                 || (members().at(instance) == null && acceptor < first && forgot.isEmpty());
     }
 
