@@ -33,25 +33,26 @@
   </scm>
 
   <modules>
-    <module>bom</module>
+    <module>library/bom</module>
     <module>common</module>
-    <module>client</module>
-    <module>spring-boot-starter</module>
-    <module>service-base</module>
-    <module>storage</module>
+    <module>library/client</module>
+    <module>library/spring-boot-starter</module>
+    <module>server/storage</module>
+    <module>server/node</module>
+    <module>server/spring</module>
     <module>acceptor-service</module>
     <module>proposer-service</module>
     <module>learner-service</module>
     <module>cli</module>
     <module>client-service</module>
     <module>replica-service</module>
-    <module>simulation</module>
-    <module>distribution</module>
-    <module>benchmarks</module>
-    <module>testing</module>
+    <module>tools/simulation</module>
+    <module>deploy/distribution</module>
+    <module>tools/benchmarks</module>
+    <module>library/testing</module>
     <module>examples/ledger</module>
     <module>examples/kv</module>
-    <module>system-tests</module>
+    <module>tools/system-tests</module>
   </modules>
 
   <properties>
@@ -122,6 +123,11 @@
       <dependency>
         <groupId>io.synod</groupId>
         <artifactId>synod-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.synod</groupId>
+        <artifactId>synod-node</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -634,7 +640,7 @@
         </property>
       </activation>
       <modules>
-        <module>system-tests/boot-4.0</module>
+        <module>tools/system-tests/boot-4.0</module>
       </modules>
       <properties>
         <synod.archives>all</synod.archives>
@@ -643,11 +649,11 @@
         <synod.phase.documentation>verify</synod.phase.documentation>
       </properties>
     </profile>
-    <!-- For benchmarks/peers/run: nobody else needs the artifacts of the peers. -->
+    <!-- For tools/benchmarks/peers/run: nobody else needs the artifacts of the peers. -->
     <profile>
       <id>peers</id>
       <modules>
-        <module>benchmarks/peers</module>
+        <module>tools/benchmarks/peers</module>
       </modules>
     </profile>
   </profiles>

@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>io.synod</groupId>
-      <artifactId>synod-storage</artifactId>
+      <artifactId>synod-node</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

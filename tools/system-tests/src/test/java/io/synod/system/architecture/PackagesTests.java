@@ -1,0 +1,63 @@
+package io.synod.system.architecture;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.lang.ArchRule;
+import io.synod.system.architecture.cycle.Egg;
+import io.synod.system.architecture.cycle.hen.Hen;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** How the packages of all modules may see each other, read from what the build compiled. */
+class PackagesTests {
+
+    private static final Path ROOT = Path.of(System.getProperty("synod.root"));
+    private static final ArchRule NO_CYCLES = slices().matching("io.synod.(**)").should().beFreeOfCycles();
+
+    static List<Path> modules() throws IOException {
+        try (Stream<Path> folders = Files.walk(ROOT, 2)) {
+            return folders.filter(folder -> Files.isDirectory(folder.resolve("src/main/java/io/synod"))).sorted()
+                    .toList();
+        }
+    }
+
+    private static JavaClasses classes(Path module) {
+        return new ClassFileImporter().importPath(module.resolve("target/classes"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("modules")
+    void aModuleHasNoCycleOfPackages(Path module) {
+        JavaClasses classes = classes(module);
+        assertThat(classes).as("compiled classes of " + module).isNotEmpty();
+        NO_CYCLES.check(classes);
+    }
+
+    @Test
+    void aCycleIsSeen() {
+        JavaClasses cycle = new ClassFileImporter().importClasses(Egg.class, Hen.class);
+        assertThatThrownBy(() -> NO_CYCLES.check(cycle)).isInstanceOf(AssertionError.class)
+                .hasMessageContaining("Cycle detected");
+    }
+
+    /** {@code config <- {observability, http} <- node}, on top of what is in common. */
+    @ParameterizedTest
+    @CsvSource({"io.synod.config.., io.synod.observability..", "io.synod.observability.., io.synod.node..",
+            "io.synod.config.., io.synod.http..", "io.synod.http.., io.synod.node.."})
+    void arrowsOfWhatServicesShareGoOneWay(String below, String above) {
+        noClasses().that().resideInAPackage(below).should().dependOnClassesThat().resideInAPackage(above)
+                .check(classes(ROOT.resolve("server/spring")));
+    }
+}
