@@ -65,7 +65,6 @@
     <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
-    <lmdbjava.version>0.9.3</lmdbjava.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <rocksdb.version>11.8.1</rocksdb.version>
@@ -179,11 +178,6 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.lmdbjava</groupId>
-        <artifactId>lmdbjava</artifactId>
-        <version>${lmdbjava.version}</version>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jmh</groupId>

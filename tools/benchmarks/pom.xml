@@ -12,7 +12,7 @@
 
   <artifactId>synod-benchmarks</artifactId>
   <name>Synod benchmarks</name>
-  <description>Benchmarks of the hot pieces and of what was chosen between</description>
+  <description>The benchmarks behind the figures of the manual</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
@@ -29,31 +29,15 @@
     </dependency>
     <dependency>
       <groupId>io.synod</groupId>
-      <artifactId>synod-acceptor-service</artifactId>
+      <artifactId>synod-node</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.synod</groupId>
-      <artifactId>synod-proposer-service</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.synod</groupId>
-      <artifactId>synod-learner-service</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.synod</groupId>
-      <artifactId>synod-client-service</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.synod</groupId>
-      <artifactId>synod-replica-service</artifactId>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.lmdbjava</groupId>
-      <artifactId>lmdbjava</artifactId>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
