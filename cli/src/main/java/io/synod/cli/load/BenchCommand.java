@@ -73,14 +73,15 @@ public final class BenchCommand implements Callable<Integer> {
         Ranges.positive("--duration", duration);
         PrintWriter err = spec.commandLine().getErr();
         ClusterFile file = cluster.read();
-        LoadRunner runner = new LoadRunner(load, file, cluster.calls(file), line -> {
+        DatagramTarget target = new DatagramTarget(load, file, cluster.calls(file));
+        LoadGenerator generator = target.generator(line -> {
             err.println(line);
             err.flush();
         });
         try (SoakLog soak = csv == null ? null : SoakLog.open(csv, cluster.directory());
-                OnSignal _ = OnSignal.end(runner::end)) {
-            runner.soak(soak);
-            LoadReport report = runner.run(warmup, duration);
+                OnSignal _ = OnSignal.end(generator::end)) {
+            generator.soak(soak);
+            LoadReport report = generator.run(target, warmup, duration);
             PrintWriter out = spec.commandLine().getOut();
             switch (format) {
                 case TEXT -> out.print(report.toTable());

@@ -20,11 +20,16 @@ public final class DeliveryStats {
      * @param nowNanos the time, by {@link System#nanoTime}
      */
     public void delivered(int count, long latencyNanos, long nowNanos) {
-        latency.recordValueWithCount(Math.clamp(latencyNanos, 0, LATENCY_NANOS_MAX), count);
+        timed(count, latencyNanos);
         synchronized (this) {
             longestNanos = Math.max(longestNanos, nowNanos - lastNanos);
             lastNanos = nowNanos;
         }
+    }
+
+    /** Records latencies alone, and so takes no lock. */
+    void timed(int count, long latencyNanos) {
+        latency.recordValueWithCount(Math.clamp(latencyNanos, 0, LATENCY_NANOS_MAX), count);
     }
 
     /** Returns the longest time without a delivery, up to now, in nanoseconds, and begins again. */

@@ -66,13 +66,14 @@ public final class KclientCommand implements Callable<Integer> {
         StringBuilder lines = new StringBuilder();
         ClusterFile file = cluster.read();
         load.subscribe = subscribe == null ? null : LearnerAddress.of(subscribe, file);
-        LoadRunner runner = new LoadRunner(load, file, cluster.calls(file), line -> {
+        DatagramTarget target = new DatagramTarget(load, file, cluster.calls(file));
+        LoadGenerator generator = target.generator(line -> {
             out.println(line);
             out.flush();
             lines.append(line).append('\n');
         });
-        try (OnSignal _ = OnSignal.end(runner::end)) {
-            LoadReport report = runner.run(Duration.ZERO, duration);
+        try (OnSignal _ = OnSignal.end(generator::end)) {
+            LoadReport report = generator.run(target, Duration.ZERO, duration);
             out.print(report.toTable());
             out.flush();
             Path path = stats;

@@ -8,6 +8,7 @@ import io.synod.udp.PeerAddress;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The WebSockets by which a load learns of deliveries: one a session, which forwards only that session's values. */
@@ -16,16 +17,19 @@ final class LoadFeeds implements AutoCloseable {
     private final @Nullable PeerAddress learner;
     private final ServiceCalls calls;
     private final LoadStatistics statistics;
+    private final Consumer<CommandFailure> failures;
     private final Map<Integer, ValueFeed> feeds = new ConcurrentHashMap<>();
     private volatile @Nullable ClosedLoopLoad load;
     private volatile @Nullable EventLoop loop;
-    private volatile @Nullable CommandFailure failure;
 
     /**
      * @param learner where the learner-service answers; null for a load that learns of deliveries by itself
      * @param calls how it is called
+     * @param failures is told when a feed ends for good, since no value comes back over it then
      */
-    LoadFeeds(@Nullable PeerAddress learner, ServiceCalls calls, LoadStatistics statistics) {
+    LoadFeeds(@Nullable PeerAddress learner, ServiceCalls calls, LoadStatistics statistics,
+            Consumer<CommandFailure> failures) {
+        this.failures = failures;
         this.learner = learner;
         this.calls = calls;
         this.statistics = statistics;
@@ -47,14 +51,6 @@ final class LoadFeeds implements AutoCloseable {
         ValueFeed before = feeds.put(lane, feed);
         if (before != null) {
             before.close();
-        }
-    }
-
-    /** Throws if a feed has ended for good: then no value comes back over it. */
-    void requireAlive() {
-        CommandFailure known = failure;
-        if (known != null) {
-            throw known;
         }
     }
 
@@ -88,7 +84,7 @@ final class LoadFeeds implements AutoCloseable {
 
         @Override
         public void onEnd(CommandFailure why) {
-            failure = why;
+            failures.accept(why);
         }
     }
 }

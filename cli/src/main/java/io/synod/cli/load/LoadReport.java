@@ -15,7 +15,7 @@ import org.HdrHistogram.Histogram;
  * @param resent values sent again
  * @param latencyNanos from submission to delivery
  */
-record LoadReport(
+public record LoadReport(
         double seconds,
         int valueBytes,
         long delivered,
@@ -86,7 +86,7 @@ record LoadReport(
     }
 
     /** One JSON object on one line. */
-    String toJson() {
+    public String toJson() {
         return String.format(
                 Locale.ROOT,
                 "{\"valuesPerSecond\":%.1f,\"mbps\":%.3f,\"latencyMicros\":{\"min\":%.1f,\"mean\":%.1f,\"p50\":%.1f,"

@@ -53,6 +53,28 @@ final class LoadStatistics {
         return true;
     }
 
+    /** Counts operations of a target that checks its outcomes itself. Any thread may call this. */
+    void done(int count, long latencyNanos) {
+        delivered.add(count);
+        deliveries.timed(count, latencyNanos);
+    }
+
+    /** As {@link #done}, for operations that were not timed. */
+    void doneUntimed(int count) {
+        delivered.add(count);
+    }
+
+    /**
+     * Adds what the client knows once the load is drained.
+     *
+     * @param repeated values that the log delivered again
+     * @param unfinished values that still have no outcome
+     */
+    void finished(long repeated, long unfinished) {
+        duplicates.add(repeated);
+        unknown.add(unfinished);
+    }
+
     void refused(ClientOutput.Refused outcome) {
         refused.add(check(outcome.lane(), outcome.firstTicket(), outcome.count()));
     }

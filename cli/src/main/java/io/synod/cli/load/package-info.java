@@ -1,4 +1,4 @@
-/** Commands that put a cluster under load and measure it. */
+/** The load generator, and the commands that put a cluster under load with it. */
 @NullMarked
 package io.synod.cli.load;
 
