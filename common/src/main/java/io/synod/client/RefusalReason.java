@@ -20,7 +20,9 @@ public enum RefusalReason {
     /** Its session ended in the log first: the value may be in the log, but no learner delivers it. */
     SESSION_ENDED,
     /** Its idempotency key is remembered with another value. */
-    KEY_OF_ANOTHER_VALUE;
+    KEY_OF_ANOTHER_VALUE,
+    /** The client node has stopped or failed, and did not take the value. */
+    NOT_RUNNING;
 
     /** Whether a value's own bytes are refused, so that it is useless to send them again. */
     boolean isOfContents() {

@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
@@ -35,24 +36,38 @@ public final class ClientNode implements AutoCloseable {
         Role make(RandomGenerator random);
     }
 
+    private final List<OutputSink> sinks;
     private final EventLoop loop;
     private final KeyFollower keys;
 
-    private ClientNode(EventLoop loop, KeyFollower keys) {
+    private ClientNode(List<OutputSink> sinks, EventLoop loop, KeyFollower keys) {
+        this.sinks = sinks;
         this.loop = loop;
         this.keys = keys;
     }
 
+    /** Returns a source of randomness for a role, with a seed that no other process has. */
+    public static RandomGenerator newRandom() {
+        return new SplittableRandom(new SecureRandom().nextLong());
+    }
+
     /**
-     * Starts the loop.
+     * Makes a node and starts it, for a caller whose sink does not need the loop.
      *
-     * @param outputs takes what the role hands out, on the loop's thread
+     * @param outputs takes the role's outputs, on the loop's thread
      * @throws IOException if no UDP socket can be opened
      */
     public static ClientNode start(ClusterFile cluster, RoleFactory roles, OutputSink outputs) throws IOException {
+        ClientNode node = of(cluster, roles.make(newRandom()));
+        node.addOutputs(outputs);
+        node.start();
+        return node;
+    }
+
+    /** Makes a node that does not run yet, so that the caller can build on its loop before the first output comes. */
+    public static ClientNode of(ClusterFile cluster, Role role) {
         SecureRandom secure = new SecureRandom();
         long incarnation = secure.nextLong() | 1;
-        Role role = roles.make(new SplittableRandom(secure.nextLong()));
         InetSocketAddress bind = new InetSocketAddress(InetAddress.ofLiteral(cluster.bindAddress()), 0);
         UdpEndpoint endpoint = new UdpEndpoint(UdpSettings.of(bind));
         PeerDirectory peers = new PeerDirectory(
@@ -71,13 +86,31 @@ public final class ClientNode implements AutoCloseable {
                 .withKeys(keys == null ? null : keys.ring())
                 .withContinuation(cluster.continuation());
         MemoryStorage storage = new MemoryStorage();
+        List<OutputSink> sinks = new CopyOnWriteArrayList<>();
+        OutputSink outputs = output -> {
+            for (int i = 0; i < sinks.size(); i++) {
+                sinks.get(i).accept(output);
+            }
+        };
         Node node = new Node(settings, List.of(role), storage, outputs, transport, secure);
         EventLoop loop = new EventLoop(node, transport);
         storage.attach(loop);
+        return new ClientNode(sinks, loop, new KeyFollower(keys, node, loop, new KeyFollower.Listener() {}));
+    }
+
+    /** Gives the sink every output of the role from now on, on the loop's thread. */
+    public void addOutputs(OutputSink sink) {
+        sinks.add(sink);
+    }
+
+    /**
+     * Opens the socket and starts the loop.
+     *
+     * @throws IOException if no UDP socket can be opened
+     */
+    public void start() throws IOException {
         loop.start("paxos-client");
-        KeyFollower follower = new KeyFollower(keys, node, loop, new KeyFollower.Listener() {});
-        follower.start();
-        return new ClientNode(loop, follower);
+        keys.start();
     }
 
     public EventLoop loop() {

@@ -1,5 +1,11 @@
 package io.synod;
 
+import io.synod.internal.Failure;
+import io.synod.internal.append.Appender;
+import io.synod.internal.read.Learners;
+import io.synod.internal.read.LogFeed;
+import io.synod.internal.read.ReadPointQuestions;
+import io.synod.internal.replicate.MachineEntry;
 import io.synod.protocol.LogId;
 import io.synod.submission.ValueOutcome;
 import java.nio.ByteBuffer;
@@ -14,12 +20,14 @@ public final class Log<T> {
     private record Name(long log, String text) {}
 
     private final Appender appender;
+    private final ReadPointQuestions readPoints;
     private final Learners learners;
     private final Codec<T> codec;
     private volatile Name name = new Name(LogId.UNKNOWN.value(), LogId.UNKNOWN.toString());
 
-    Log(Appender appender, Learners learners, Codec<T> codec) {
+    Log(Appender appender, ReadPointQuestions readPoints, Learners learners, Codec<T> codec) {
         this.appender = appender;
+        this.readPoints = readPoints;
         this.learners = learners;
         this.codec = codec;
     }
@@ -67,10 +75,11 @@ public final class Log<T> {
     }
 
     private void complete(CompletableFuture<Position> position, ValueOutcome outcome) {
-        if (outcome instanceof ValueOutcome.Decided decided) {
+        Failure failure = Failure.of(outcome);
+        if (failure != null) {
+            position.completeExceptionally(SynodException.of(failure));
+        } else if (outcome instanceof ValueOutcome.Decided decided) {
             position.complete(new Position(nameOf(decided.log()), decided.instance(), Math.max(0, decided.index())));
-        } else {
-            position.completeExceptionally(Appender.failure(outcome));
         }
     }
 
@@ -85,7 +94,8 @@ public final class Log<T> {
 
     /** Reads from a position on. */
     public LogReader<T> read(Position from) {
-        return new LogReader<>(LogFeed.at(learners, null, from), codec);
+        LogId log = new LogId(Long.parseUnsignedLong(from.log(), 16));
+        return new LogReader<>(LogFeed.at(learners, null, log, from.instance(), from.index()), codec);
     }
 
     /** Reads from the earliest value on that is retained. */
@@ -100,7 +110,7 @@ public final class Log<T> {
     public LogReader<T> readNew() {
         appender.submitAll();
         try {
-            return read(appender.positions().ask().join());
+            return read(Position.after(readPoints.askShared().join()));
         } catch (CompletionException _) {
             return new LogReader<>(LogFeed.at(learners, null, "latest"), codec);
         }

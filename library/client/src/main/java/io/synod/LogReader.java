@@ -1,5 +1,8 @@
 package io.synod;
 
+import io.synod.internal.Failure;
+import io.synod.internal.read.LogFeed;
+import io.synod.internal.replicate.MachineEntry;
 import io.synod.protocol.LogId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -43,12 +46,20 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
             if (left <= 0 && !wait.isZero()) {
                 return null;
             }
-            if (!feed.read(Math.clamp(left, 0, WAIT_NANOS), new Collector()) && wait.isZero()) {
+            if (!readMore(Math.clamp(left, 0, WAIT_NANOS)) && wait.isZero()) {
                 return null;
             }
         }
         Entry<byte[]> next = closed ? null : read.pollFirst();
         return next == null ? null : new Entry<>(next.position(), codec.decode(next.value()));
+    }
+
+    private boolean readMore(long nanos) throws InterruptedException {
+        try {
+            return feed.read(nanos, new Collector());
+        } catch (Failure e) {
+            throw SynodException.of(e);
+        }
     }
 
     private final class Collector implements LogFeed.Consumer {

@@ -8,14 +8,4 @@ import org.jspecify.annotations.Nullable;
  * @param value what it returned; null for nothing
  * @param failure what it threw; null if it returned
  */
-public record Outcome(@Nullable Object value, @Nullable Exception failure) {
-
-    /** Returns the value, or throws the failure. */
-    @Nullable
-    Object get() throws Exception {
-        if (failure != null) {
-            throw failure;
-        }
-        return value;
-    }
-}
+public record Outcome(@Nullable Object value, @Nullable Exception failure) {}

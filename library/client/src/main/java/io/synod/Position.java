@@ -1,5 +1,6 @@
 package io.synod;
 
+import io.synod.learner.ReadPoint;
 import io.synod.protocol.LogId;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,6 +25,11 @@ public record Position(String log, long instance, int index) {
 
     static Position of(LogId log, long instance, int index) {
         return new Position(log.toString(), instance, index);
+    }
+
+    /** Returns the first position behind a read point. */
+    static Position after(ReadPoint point) {
+        return of(point.logId(), point.instance() + 1, 0);
     }
 
     /** The position after this one: where to read on. */

@@ -1,5 +1,7 @@
 package io.synod;
 
+import io.synod.client.RefusalReason;
+
 /** The value is certainly not in the log, and never will be: it may be appended again. */
 public final class RefusedException extends SynodException {
 
@@ -14,7 +16,16 @@ public final class RefusedException extends SynodException {
         /** Its idempotency key stands for another value. */
         KEY_OF_ANOTHER_VALUE,
         /** The {@link Synod} was closed. */
-        CLOSED
+        CLOSED;
+
+        static Reason of(RefusalReason reason) {
+            return switch (reason) {
+                case OVERLOADED, NO_LEADER, MALFORMED, NOT_SENT, SESSION_ENDED -> UNAVAILABLE;
+                case TOO_LARGE -> TOO_LARGE;
+                case KEY_OF_ANOTHER_VALUE -> KEY_OF_ANOTHER_VALUE;
+                case NOT_RUNNING -> CLOSED;
+            };
+        }
     }
 
     private final Reason reason;

@@ -8,12 +8,4 @@ package io.synod;
  * @param unknown of how many nobody said anything until the deadline
  * @param bytesUnderWay how many bytes have no outcome yet, with 256 more for each value
  */
-public record Statistics(long decided, long refused, long unknown, long bytesUnderWay) {
-
-    static final Statistics NONE = new Statistics(0, 0, 0, 0);
-
-    Statistics plus(Statistics other) {
-        return new Statistics(decided + other.decided, refused + other.refused, unknown + other.unknown,
-                bytesUnderWay + other.bytesUnderWay);
-    }
-}
+public record Statistics(long decided, long refused, long unknown, long bytesUnderWay) {}

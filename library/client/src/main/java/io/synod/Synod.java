@@ -1,13 +1,23 @@
 package io.synod;
 
+import io.synod.client.ClientSettings;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ConfigurationException;
+import io.synod.internal.Failure;
+import io.synod.internal.append.Appender;
+import io.synod.internal.append.Callbacks;
+import io.synod.internal.read.Learners;
+import io.synod.internal.read.LocalLog;
+import io.synod.internal.replicate.ObjectCopy;
+import io.synod.internal.replicate.ReplicatedObject;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,12 +31,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Synod implements AutoCloseable {
 
+    /** A client node of this process, with what writes and what reads through it. */
+    private record OwnNode(Appender appender, LocalLog log) {}
+
     private final ClusterFile cluster;
     private final Learners learners;
     private final Callbacks callbacks = new Callbacks();
     private final List<AutoCloseable> open = new ArrayList<>();
-    private @Nullable Appender values;
-    private @Nullable Appender commands;
+    private @Nullable OwnNode values;
+    private @Nullable OwnNode commands;
     private boolean closed;
 
     private Synod(ClusterFile cluster) {
@@ -62,12 +75,13 @@ public final class Synod implements AutoCloseable {
 
     /** The log, with values of the application's type. */
     public <T> Log<T> log(Codec<T> codec) {
-        return new Log<>(values(), learners, codec);
+        OwnNode node = values();
+        return new Log<>(node.appender(), node.log().readPoints(), learners, codec);
     }
 
-    private synchronized Appender values() {
+    private synchronized OwnNode values() {
         requireOpen();
-        Appender started = values;
+        OwnNode started = values;
         if (started == null) {
             started = start(true);
             values = started;
@@ -75,9 +89,9 @@ public final class Synod implements AutoCloseable {
         return started;
     }
 
-    private synchronized Appender commands() {
+    private synchronized OwnNode commands() {
         requireOpen();
-        Appender started = commands;
+        OwnNode started = commands;
         if (started == null) {
             started = start(false);
             commands = started;
@@ -85,11 +99,19 @@ public final class Synod implements AutoCloseable {
         return started;
     }
 
-    private Appender start(boolean forApplication) {
+    /** @param forApplication whether the application gets the outcomes. It needs the index of a value then, for which a learner may be asked */
+    private OwnNode start(boolean forApplication) {
         try {
-            return Appender.start(cluster, learners, callbacks, forApplication);
+            Duration deadline = cluster.time("paxos.client.deadline");
+            ClientSettings settings = cluster.clientSettings().withLocates(forApplication);
+            Appender appender = Appender.start(cluster,
+                    deadline == null ? settings : settings.withDeadlineNanos(deadline.toNanos()), callbacks,
+                    forApplication);
+            return new OwnNode(appender, LocalLog.of(appender.client(), appender.node(), learners));
         } catch (ConfigurationException e) {
             throw new SynodException(String.valueOf(e.getMessage()), e);
+        } catch (Failure e) {
+            throw SynodException.of(e);
         }
     }
 
@@ -107,7 +129,12 @@ public final class Synod implements AutoCloseable {
      *     should not wait there
      */
     public CompletableFuture<Position> position() {
-        return commands().positions().ask().whenCompleteAsync((_, _) -> {}, callbacks);
+        return commands().log().readPoints().askShared().handleAsync((point, failure) -> {
+            if (failure != null) {
+                throw SynodException.of(failure);
+            }
+            return Position.after(point);
+        }, callbacks);
     }
 
     /**
@@ -119,7 +146,10 @@ public final class Synod implements AutoCloseable {
      * @throws IllegalArgumentException if a method is neither, or something has a type that cannot be stored
      */
     public <T> Replicated<T> replicate(String name, Class<T> type, T object) {
-        Replicated<T> replicated = new Replicated<>(name, type, object, commands(), learners);
+        OwnNode node = commands();
+        ObjectCopy<T> copy = LocalCopy.copyOf(type, object);
+        Replicated<T> replicated = new Replicated<>(copy,
+                new ReplicatedObject<>(name, copy, node.appender(), node.log(), learners), node.appender()::callBack);
         synchronized (this) {
             open.add(replicated);
         }
@@ -128,11 +158,13 @@ public final class Synod implements AutoCloseable {
 
     /** What became of the values and commands that were submitted by this process. */
     public synchronized Statistics statistics() {
-        Statistics sum = Statistics.NONE;
-        if (values != null) {
-            sum = sum.plus(values.statistics());
-        }
-        return commands == null ? sum : sum.plus(commands.statistics());
+        return new Statistics(sum(Appender::decided), sum(Appender::refused), sum(Appender::unknown),
+                sum(Appender::bytesUnderWay));
+    }
+
+    private long sum(ToLongFunction<Appender> count) {
+        return (values == null ? 0 : count.applyAsLong(values.appender()))
+                + (commands == null ? 0 : count.applyAsLong(commands.appender()));
     }
 
     /** Lets go of everything that was made here. Values under way get an outcome. */
@@ -146,10 +178,10 @@ public final class Synod implements AutoCloseable {
             closed = true;
             closing = new ArrayList<>(open);
             if (values != null) {
-                closing.add(values);
+                closing.add(values.appender());
             }
             if (commands != null) {
-                closing.add(commands);
+                closing.add(commands.appender());
             }
         }
         for (AutoCloseable one : closing) {

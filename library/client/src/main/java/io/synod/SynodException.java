@@ -1,5 +1,7 @@
 package io.synod;
 
+import io.synod.internal.Failure;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** Something went wrong with the cluster, or with a copy of a state machine. The subclasses say what is certain about a value. */
@@ -15,5 +17,19 @@ public class SynodException extends RuntimeException {
     /** @param message one line for people */
     public SynodException(String message, @Nullable Throwable cause) {
         super(message, cause);
+    }
+
+    /** Returns the exception that an application gets for a failure of the machinery, also for one that a future has wrapped. */
+    static SynodException of(Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        Throwable cause = failure.getCause();
+        return switch (failure) {
+            case CompletionException _ when cause != null -> of(cause);
+            case Failure.LogGone _ -> new LogGoneException(message);
+            case Failure.OutcomeUnknown _ -> new UnknownOutcomeException(message);
+            case Failure.Refused refused -> new RefusedException(RefusedException.Reason.of(refused.reason()), message);
+            case Failure _ -> new SynodException(message, cause instanceof Failure ? of(cause) : cause);
+            default -> new SynodException(failure.toString(), failure);
+        };
     }
 }

@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class LocalCopyTests {
@@ -66,8 +65,8 @@ class LocalCopyTests {
         boolean remove(String name);
     }
 
-    private static Method method(Class<?> type, String name) {
-        return Arrays.stream(type.getMethods()).filter(method -> method.getName().equals(name)).findAny().orElseThrow();
+    private static <T> byte[] call(LocalCopy<T> copy, Consumer<T> code) {
+        return copy.record(code).getFirst();
     }
 
     private static LocalCopy<Names> names() {
@@ -79,41 +78,41 @@ class LocalCopyTests {
         LocalCopy<Names> one = names();
         LocalCopy<Names> two = names();
         for (String name : List.of("ann", "bob")) {
-            byte[] command = one.encode(method(Names.class, "add"), name);
+            byte[] command = call(one, names -> names.add(name));
             assertThat(two.apply(command)).isEqualTo(one.apply(command));
         }
         assertThat(one.saveCanonical()).isEqualTo(two.saveCanonical());
         LocalCopy<Names> three = names();
         three.restore(one.save());
-        assertThat(three.query(method(Names.class, "all")).value()).isEqualTo(List.of("ann", "bob"));
+        assertThat(three.apply(call(three, Names::all)).value()).isEqualTo(List.of("ann", "bob"));
     }
 
     @Test
     void whatACommandThrowsIsItsOutcome() {
         LocalCopy<Names> copy = names();
-        Outcome outcome = copy.apply(copy.encode(method(Names.class, "add"), ""));
+        Outcome outcome = copy.apply(call(copy, names -> names.add("")));
         assertThat(outcome.failure()).isInstanceOf(IllegalStateException.class).hasMessage("no name");
     }
 
     @Test
     void aResultIsNoPartOfTheState() {
         LocalCopy<Names> copy = names();
-        copy.apply(copy.encode(method(Names.class, "add"), "ann"));
-        Object all = copy.query(method(Names.class, "all")).value();
+        copy.apply(call(copy, names -> names.add("ann")));
+        Object all = copy.apply(call(copy, Names::all)).value();
         ((List<?>) Objects.requireNonNull(all)).clear();
-        assertThat(copy.query(method(Names.class, "all")).value()).isEqualTo(List.of("ann"));
+        assertThat(copy.apply(call(copy, Names::all)).value()).isEqualTo(List.of("ann"));
     }
 
     @Test
     void aCommandThatACopyDoesNotHaveStopsIt() {
-        byte[] removal = names().encode(method(Names.class, "drop"), "ann");
+        byte[] removal = call(names(), names -> names.drop("ann"));
         LocalCopy<OldNames> older = new LocalCopy<>(OldNames.class, name -> 1);
         assertThatThrownBy(() -> older.apply(removal)).hasMessageContaining("'remove'").hasMessageContaining("older");
     }
 
     @Test
     void otherParametersAreNeverTakenForTheOldOnes() {
-        byte[] addition = names().encode(method(Names.class, "add"), "ann");
+        byte[] addition = call(names(), names -> names.add("ann"));
         LocalCopy<OtherNames> other = new LocalCopy<>(OtherNames.class, new OtherNames() {
             @Override
             public int add(String name, int times) {
@@ -126,7 +125,7 @@ class LocalCopyTests {
             }
         });
         assertThatThrownBy(() -> other.apply(addition)).hasMessageContaining("add[String, int]");
-        byte[] removal = names().encode(method(Names.class, "drop"), "ann");
+        byte[] removal = call(names(), names -> names.drop("ann"));
         assertThat(other.apply(removal).value()).as("a renamed method keeps its name in the log").isEqualTo(true);
     }
 
@@ -169,9 +168,9 @@ class LocalCopyTests {
     @Test
     void aStateMachineBringsItsOwnBytes() {
         LocalCopy<StateMachine> one = new LocalCopy<>(StateMachine.class, new Sum());
-        one.apply(one.encode(method(StateMachine.class, "apply"), new byte[] {5}));
+        one.apply(call(one, sum -> sum.apply(new byte[] {5})));
         LocalCopy<StateMachine> two = new LocalCopy<>(StateMachine.class, new Sum());
         two.restore(one.save());
-        assertThat(two.query(method(StateMachine.class, "query"), new byte[0]).value()).isEqualTo(new byte[] {5});
+        assertThat(two.apply(call(two, sum -> sum.query(new byte[0]))).value()).isEqualTo(new byte[] {5});
     }
 }

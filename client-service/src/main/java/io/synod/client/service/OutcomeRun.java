@@ -54,7 +54,7 @@ record OutcomeRun(Status status, long number, int count, long instance, int inde
                 case OVERLOADED -> Status.OVERLOADED;
                 case TOO_LARGE -> Status.TOO_LARGE;
                 case KEY_OF_ANOTHER_VALUE -> Status.KEY_OF_ANOTHER_VALUE;
-                case NO_LEADER, MALFORMED, NOT_SENT, SESSION_ENDED -> Status.NOT_SUBMITTED;
+                case NO_LEADER, MALFORMED, NOT_SENT, SESSION_ENDED, NOT_RUNNING -> Status.NOT_SUBMITTED;
             }, number, count);
         };
     }

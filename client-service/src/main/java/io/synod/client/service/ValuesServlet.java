@@ -179,6 +179,7 @@ final class ValuesServlet extends HttpServlet {
             case NO_LEADER -> notSubmitted(reason.name(), "No proposer led until the deadline.");
             case MALFORMED -> notSubmitted(reason.name(), "The proposers did not understand the client.");
             case NOT_SENT -> notSubmitted(reason.name(), "It was not sent until the deadline.");
+            case NOT_RUNNING -> notSubmitted(reason.name(), "This client does not run.");
             case SESSION_ENDED -> notSubmitted(reason.name(), "The client's session ended before it was delivered.");
             case KEY_OF_ANOTHER_VALUE -> Problems.of(
                     HttpStatus.UNPROCESSABLE_CONTENT,

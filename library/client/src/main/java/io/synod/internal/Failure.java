@@ -1,0 +1,89 @@
+package io.synod.internal;
+
+import io.synod.client.RefusalReason;
+import io.synod.submission.ValueOutcome;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A failure of the machinery. Applications never see one: the API throws its own exception of the same meaning, with the same message.
+ */
+public sealed class Failure extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** No learner has the part of the log that is needed. */
+    public static final class LogGone extends Failure {
+        private static final long serialVersionUID = 1L;
+
+        public LogGone(String message) {
+            super(message);
+        }
+    }
+
+    /** The value may be in the log, or may still come into it. */
+    public static final class OutcomeUnknown extends Failure {
+        private static final long serialVersionUID = 1L;
+
+        public OutcomeUnknown(String message) {
+            super(message);
+        }
+    }
+
+    /** The value is certainly not in the log. */
+    public static final class Refused extends Failure {
+        private static final long serialVersionUID = 1L;
+        private final RefusalReason reason;
+
+        public Refused(RefusalReason reason, String message) {
+            super(message);
+            this.reason = reason;
+        }
+
+        public RefusalReason reason() {
+            return reason;
+        }
+    }
+
+    /** @param message one line for people */
+    public Failure(String message) {
+        super(message);
+    }
+
+    /** @param message one line for people */
+    public Failure(String message, @Nullable Throwable cause) {
+        super(message, cause);
+    }
+
+    /** Returns the failure that an outcome stands for; null if the value is in the log. */
+    public static @Nullable Failure of(ValueOutcome outcome) {
+        return switch (outcome) {
+            case ValueOutcome.Decided _ -> null;
+            case ValueOutcome.Refused(RefusalReason reason) -> new Refused(reason, explain(reason));
+            case ValueOutcome.TooLarge _ -> of(new ValueOutcome.Refused(RefusalReason.TOO_LARGE));
+            case ValueOutcome.Overloaded _ -> of(new ValueOutcome.Refused(RefusalReason.OVERLOADED));
+            case ValueOutcome.NotRunning(String why) -> new Refused(RefusalReason.NOT_RUNNING, "closed: " + why);
+            case ValueOutcome.NodeFailed(String why) -> new OutcomeUnknown(why + "; the value may be in the log");
+            case ValueOutcome.Unknown unknown ->
+                    new OutcomeUnknown("nobody answered in time; the value may be in the log (session "
+                            + unknown.session() + ", number " + unknown.number() + ")");
+        };
+    }
+
+    private static String explain(RefusalReason reason) {
+        return switch (reason) {
+            case TOO_LARGE -> "the value exceeds the largest size (paxos.limits.value-bytes-max)";
+            case KEY_OF_ANOTHER_VALUE -> "the key stands for another value, and a key names one value";
+            case NOT_RUNNING -> "closed";
+            case NO_LEADER -> untilDeadline("no proposer led");
+            case OVERLOADED -> untilDeadline("proposers or acceptors had no room");
+            case NOT_SENT -> untilDeadline("nobody answered");
+            case SESSION_ENDED -> untilDeadline("the session ended");
+            case MALFORMED ->
+                    untilDeadline("the proposers did not understand this library; it may be newer than they are");
+        };
+    }
+
+    private static String untilDeadline(String why) {
+        return why + " until the deadline; the value is not in the log";
+    }
+}

@@ -1,0 +1,225 @@
+package io.synod.internal.append;
+
+import io.synod.client.Client;
+import io.synod.client.ClientSettings;
+import io.synod.cluster.ClientNode;
+import io.synod.cluster.ClusterFile;
+import io.synod.internal.Failure;
+import io.synod.submission.ValueOutcome;
+import io.synod.submission.ValueSubmissions;
+import java.io.IOException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Submits values by a client node of its own. Who submits while too much is under way waits until there is room. What one thread submits stays
+ * in its order. Thread-safe.
+ */
+public final class Appender implements AutoCloseable {
+
+    private static final long UNDER_WAY_BYTES = 16L << 20;
+    private static final long PUT_OFF_BYTES_MAX = 1L << 20;
+
+    private final Client client;
+    private final ClientNode node;
+    private final ValueSubmissions submissions;
+    private final Callbacks callbacks;
+    /** Where outcomes are told. */
+    private final Executor outcomes;
+    private final int valueBytesMax;
+    /** Of the thread of the callbacks. */
+    private ValueGroup putOff = new ValueGroup();
+    private ValueGroup held = new ValueGroup();
+    /** True until what was held has been sent, so that nothing overtakes it. */
+    private volatile boolean holds;
+    private final Room room = new Room(UNDER_WAY_BYTES);
+    private final LongAdder decided = new LongAdder();
+    private final LongAdder refused = new LongAdder();
+    private final LongAdder unknown = new LongAdder();
+
+    private Appender(ClusterFile cluster, ClientSettings settings, Callbacks callbacks, boolean forApplication) {
+        this.client = new Client(settings, ClientNode.newRandom());
+        this.node = ClientNode.of(cluster, client);
+        this.submissions = new ValueSubmissions(client, node::loop);
+        this.callbacks = callbacks;
+        this.outcomes = forApplication ? this::callBack : Runnable::run;
+        this.valueBytesMax = settings.valueBytesMax();
+        node.addOutputs(submissions);
+    }
+
+    /**
+     * Starts an appender with its client node.
+     *
+     * @param forApplication whether outcomes are told on the thread of the callbacks. Otherwise they are told on the loop's thread, or on the
+     *        submitting thread
+     * @throws Failure if no UDP socket can be opened
+     */
+    public static Appender start(ClusterFile cluster, ClientSettings settings, Callbacks callbacks,
+            boolean forApplication) {
+        Appender appender = new Appender(cluster, settings, callbacks, forApplication);
+        try {
+            appender.node.start();
+        } catch (IOException e) {
+            throw new Failure("cannot open a UDP socket: " + e.getMessage(), e);
+        }
+        return appender;
+    }
+
+    /**
+     * Submits a value as soon as there is room. What follows on outcomes that came together goes out together.
+     *
+     * @param outcome told once; must neither wait nor throw
+     */
+    public void submit(byte[] value, @Nullable String key, Consumer<ValueOutcome> outcome) throws InterruptedException {
+        takeRoom(value);
+        if (callbacks.isThisThread()) {
+            putOff(value, key, outcome);
+        } else {
+            ValueGroup one = new ValueGroup();
+            add(one, value, key, outcome);
+            submit(one);
+        }
+    }
+
+    /** Waits until there is room for a value, and takes it for {@link #add}. */
+    public void takeRoom(byte[] value) throws InterruptedException {
+        if (room.taken() >= UNDER_WAY_BYTES) {
+            node.loop().beforeWaiting();
+        }
+        room.take(ValueGroup.roomOf(value.length));
+    }
+
+    /** Gives back the room of a value that is not submitted. */
+    public void giveRoom(byte[] value) {
+        room.give(ValueGroup.roomOf(value.length));
+    }
+
+    /** Adds a value for which room was taken to a group; one that is too large is refused alone. */
+    public void add(ValueGroup group, byte[] value, @Nullable String key, Consumer<ValueOutcome> outcome) {
+        if (value.length <= valueBytesMax) {
+            group.add(value, key, outcome);
+        } else {
+            send(new ValueGroup().add(value, key, outcome));
+        }
+    }
+
+    /** Waits for room, and keeps a command back to go ahead of whatever any thread submits next. Not where values have keys. */
+    public void hold(byte[] value, Consumer<ValueOutcome> outcome) throws InterruptedException {
+        takeRoom(value);
+        if (callbacks.isThisThread()) {
+            submitPutOff();
+        }
+        synchronized (this) {
+            add(held, value, null, outcome);
+            holds = true;
+        }
+    }
+
+    /** Submits what is held, and values for which room was taken, at once and without waiting. */
+    public void submit(ValueGroup group) {
+        if (!holds) {
+            send(group);
+            return;
+        }
+        synchronized (this) {
+            ValueGroup all = held.addAll(group);
+            held = new ValueGroup();
+            send(all);
+            holds = !held.isEmpty();
+        }
+    }
+
+    private void send(ValueGroup group) {
+        if (group.isEmpty()) {
+            return;
+        }
+        submissions.submit(group.values(), group.keys(), (first, count, outcome) -> {
+            room.give(group.room(first, count));
+            counterOf(outcome).add(count);
+            outcomes.execute(() -> group.tell(first, count, outcome));
+        });
+    }
+
+    private void putOff(byte[] value, @Nullable String key, Consumer<ValueOutcome> outcome) {
+        if (!putOff.takes(key)) {
+            submitPutOff();
+        }
+        if (putOff.isEmpty()) {
+            callbacks.putOff(this::submitPutOff);
+        }
+        add(putOff, value, key, outcome);
+        // The next one may wait for room, which must not be taken by what waits here.
+        if (putOff.room() >= PUT_OFF_BYTES_MAX) {
+            submitPutOff();
+        }
+    }
+
+    private void submitPutOff() {
+        ValueGroup group = putOff;
+        if (!group.isEmpty()) {
+            putOff = new ValueGroup();
+            submit(group);
+        }
+    }
+
+    /** To be called before this thread waits: what it submitted must not wait for that. */
+    public void submitAll() {
+        if (callbacks.isThisThread()) {
+            submitPutOff();
+        }
+        node.loop().beforeWaiting();
+    }
+
+    /** Runs what an application has hung on an outcome. */
+    public void callBack(Runnable task) {
+        callbacks.execute(task, node.loop()::runOrWake);
+    }
+
+    private LongAdder counterOf(ValueOutcome outcome) {
+        return switch (outcome) {
+            case ValueOutcome.Decided _ -> decided;
+            case ValueOutcome.Unknown _, ValueOutcome.NodeFailed _ -> unknown;
+            default -> refused;
+        };
+    }
+
+    /** Returns the client role, which only the loop's thread may use. */
+    public Client client() {
+        return client;
+    }
+
+    /** Returns the client node, through which the log can be read too. */
+    public ClientNode node() {
+        return node;
+    }
+
+    /** Returns how many values are in the log. */
+    public long decided() {
+        return decided.sum();
+    }
+
+    /** Returns how many values are certainly not in the log. */
+    public long refused() {
+        return refused.sum();
+    }
+
+    /** Returns how many values have an unknown outcome. */
+    public long unknown() {
+        return unknown.sum();
+    }
+
+    /** Returns how many bytes the values without an outcome count. */
+    public long bytesUnderWay() {
+        return room.taken();
+    }
+
+    @Override
+    public void close() {
+        submit(new ValueGroup());
+        node.loop().beforeWaiting();
+        node.close();
+        room.close();
+    }
+}

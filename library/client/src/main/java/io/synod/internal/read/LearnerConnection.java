@@ -1,0 +1,187 @@
+package io.synod.internal.read;
+
+import io.synod.cluster.ServiceCalls;
+import io.synod.udp.PeerAddress;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.WebSocket;
+import java.net.http.WebSocketHandshakeException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One WebSocket to a learner. Frames are asked for as they are taken, so a slow reader holds up the learner's thread for this connection and
+ * nothing piles up here. One thread takes.
+ */
+final class LearnerConnection implements WebSocket.Listener, AutoCloseable {
+
+    private static final String PROTOCOL = "synod.binary.v1";
+    private static final int FRAMES_AHEAD = 8;
+    private static final int SPARE_BYTES_MAX = 1 << 20;
+    private static final ByteBuffer NONE = ByteBuffer.allocate(0);
+    private static final Duration OPEN_MAX = Duration.ofSeconds(5);
+    /** A learner pings every 15 seconds. */
+    private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(40);
+
+    /** Close code or HTTP status where a connection broke without one. */
+    static final int BROKEN = 1_006;
+
+    /** The learner refuses, or is not there. */
+    static final class NotOpenedException extends IOException {
+        private static final long serialVersionUID = 1L;
+        private final transient Disconnection end;
+
+        NotOpenedException(Disconnection end) {
+            super(end.reason());
+            this.end = end;
+        }
+
+        Disconnection end() {
+            return end;
+        }
+    }
+
+    private final LinkedBlockingQueue<Object> frames = new LinkedBlockingQueue<>();
+    /** Buffers of frames that were read, for those that come: new ones would cost more than all that is done with their bytes. */
+    private final ArrayBlockingQueue<ByteBuffer> spare = new ArrayBlockingQueue<>(FRAMES_AHEAD);
+    private final AtomicBoolean ended = new AtomicBoolean();
+    /** The beginning of a frame of which more comes. */
+    private ByteBuffer parts = NONE;
+    /** The frame that was taken last. */
+    private ByteBuffer taken = NONE;
+    private volatile long heardNanos = System.nanoTime();
+    private @Nullable WebSocket socket;
+
+    LearnerConnection() {}
+
+    /**
+     * Connects.
+     *
+     * @param query what to read, as {@code docs/applications.md} has it
+     * @throws NotOpenedException if there is no connection
+     */
+    static LearnerConnection open(ServiceCalls calls, PeerAddress learner, String query)
+            throws IOException, InterruptedException {
+        LearnerConnection connection = new LearnerConnection();
+        WebSocket.Builder builder =
+                calls.client().newWebSocketBuilder().subprotocols(PROTOCOL).connectTimeout(OPEN_MAX);
+        String authorization = calls.authorization();
+        if (authorization != null) {
+            builder.header("Authorization", authorization);
+        }
+        URI uri = URI.create(calls.socketScheme() + "://" + learner + "/ws/values?" + query);
+        try {
+            connection.socket = builder.buildAsync(uri, connection).get(OPEN_MAX.toMillis(), TimeUnit.MILLISECONDS);
+            return connection;
+        } catch (ExecutionException | CompletionException e) {
+            throw new NotOpenedException(refusal(learner, e.getCause()));
+        } catch (TimeoutException e) {
+            throw new NotOpenedException(new Disconnection(BROKEN, learner + " does not answer"));
+        }
+    }
+
+    private static Disconnection refusal(PeerAddress learner, @Nullable Throwable cause) {
+        if (cause instanceof WebSocketHandshakeException handshake && handshake.getResponse() != null) {
+            int status = handshake.getResponse().statusCode();
+            String body = handshake.getResponse().body() instanceof String text ? text : "";
+            return new Disconnection(status, learner + " answers " + status + (body.isBlank() ? "" : ": " + body));
+        }
+        return new Disconnection(BROKEN, learner + " cannot be reached: " + cause);
+    }
+
+    /** Waits for the next frame or for the {@link Disconnection}; null if there is none in time. A frame is the caller's until the next call. */
+    @Nullable
+    Object take(long nanos) throws InterruptedException {
+        giveBack(taken);
+        taken = NONE;
+        Object next = frames.poll();
+        if (next == null) {
+            next = frames.poll(nanos, TimeUnit.NANOSECONDS);
+        }
+        if (next instanceof ByteBuffer frame) {
+            taken = frame;
+            WebSocket connected = socket;
+            if (connected != null) {
+                connected.request(1);
+            }
+        } else if (next == null && System.nanoTime() - heardNanos > SILENCE_NANOS_MAX) {
+            return new Disconnection(BROKEN, "the learner has fallen silent");
+        }
+        return next;
+    }
+
+    private void giveBack(ByteBuffer buffer) {
+        if (buffer.capacity() > 0 && buffer.capacity() <= SPARE_BYTES_MAX) {
+            var _ = spare.offer(buffer);
+        }
+    }
+
+    @Override
+    public void onOpen(WebSocket webSocket) {
+        webSocket.request(FRAMES_AHEAD);
+    }
+
+    @Override
+    public @Nullable CompletionStage<?> onBinary(WebSocket webSocket, ByteBuffer data, boolean last) {
+        heardNanos = System.nanoTime();
+        if (parts.capacity() == 0) {
+            ByteBuffer read = spare.poll();
+            parts = read == null ? NONE : read.clear();
+        }
+        int bytes = parts.position() + data.remaining();
+        if (bytes > parts.capacity()) {
+            int capacity = last ? bytes : Math.max(bytes, 2 * parts.capacity());
+            parts = ByteBuffer.allocate(capacity).put(parts.flip());
+        }
+        parts.put(data);
+        if (last) {
+            frames.add(parts.flip());
+            parts = NONE;
+        } else {
+            webSocket.request(1);
+        }
+        return null;
+    }
+
+    @Override
+    public @Nullable CompletionStage<?> onPing(WebSocket webSocket, ByteBuffer message) {
+        heardNanos = System.nanoTime();
+        webSocket.request(1);
+        return null;
+    }
+
+    @Override
+    public @Nullable CompletionStage<?> onClose(WebSocket webSocket, int statusCode, String reason) {
+        end(new Disconnection(statusCode, reason));
+        return null;
+    }
+
+    @Override
+    public void onError(WebSocket webSocket, Throwable error) {
+        end(new Disconnection(BROKEN, String.valueOf(error)));
+    }
+
+    private void end(Disconnection end) {
+        if (!ended.getAndSet(true)) {
+            frames.add(end);
+        }
+    }
+
+    @Override
+    public void close() {
+        WebSocket connected = socket;
+        if (connected != null) {
+            connected.abort();
+        }
+        end(new Disconnection(BROKEN, "closed"));
+    }
+}

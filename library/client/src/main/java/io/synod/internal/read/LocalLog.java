@@ -1,0 +1,206 @@
+package io.synod.internal.read;
+
+import io.synod.client.Client;
+import io.synod.cluster.ClientNode;
+import io.synod.cluster.ServiceCalls;
+import io.synod.learner.Decided;
+import io.synod.learner.LearnerSnapshot;
+import io.synod.learner.LearnerStarted;
+import io.synod.learner.LearnerStopped;
+import io.synod.learner.LogState;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.role.Output;
+import io.synod.runtime.EventLoop;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The log as this process's own client node learns it: copies read here what was decided without waiting for a learner to send it. It begins with
+ * what a learner says that the log amounts to, and ends where the node loses track; readers then continue at a learner, and may join again.
+ * Thread-safe.
+ */
+public final class LocalLog {
+
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
+    private static final int TRIES = 20;
+    private static final long RETRY_MILLIS = 50;
+    private static final long QUIET_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+    private static final int OK = 200;
+
+    private final Client client;
+    private final EventLoop loop;
+    private final Learners learners;
+    private final ReadPointQuestions readPoints;
+    private volatile long heardNanos;
+
+    // Of the loop's thread.
+    private final LocalDelivery delivery = new LocalDelivery();
+    private boolean begun;
+    private long attempts;
+
+    private LocalLog(Client client, EventLoop loop, Learners learners) {
+        this.client = client;
+        this.loop = loop;
+        this.learners = learners;
+        this.readPoints = new ReadPointQuestions(client, loop);
+    }
+
+    /** Returns the log as the client in this node learns it. The node may be running already. */
+    public static LocalLog of(Client client, ClientNode node, Learners learners) {
+        LocalLog log = new LocalLog(client, node.loop(), learners);
+        node.addOutputs(log::accept);
+        node.addOutputs(log.readPoints::accept);
+        node.loop().whenEnded(log::end);
+        return log;
+    }
+
+    /** Returns what asks acceptors how far the log is. */
+    public ReadPointQuestions readPoints() {
+        return readPoints;
+    }
+
+    /** Returns a reader, which has something to read soon, or is at its end. */
+    LocalReader join() {
+        LocalReader reader = new LocalReader(loop::runOrWake);
+        if (!loop.execute((_, _) -> join(reader))) {
+            reader.end();
+        }
+        return reader;
+    }
+
+    /** This one reads no more. */
+    void leave(LocalReader reader) {
+        var _ = loop.execute((_, _) -> {
+            delivery.remove(reader);
+            if (begun && !delivery.hasReaders()) {
+                end();
+            }
+        });
+    }
+
+    private void join(LocalReader reader) {
+        delivery.add(reader);
+        if (begun) {
+            return;
+        }
+        long next = client.next();
+        if (next == 0) {
+            end();
+            return;
+        }
+        begun = true;
+        heardNanos = System.nanoTime();
+        client.follow(true);
+        attempts++;
+        long attempt = attempts;
+        LogId log = client.logId();
+        Thread.ofVirtual().name("synod-log-state").start(() -> {
+            LogState state = isHeard() ? load(log, next - 1) : null;
+            var _ = loop.execute((_, _) -> begin(attempt, log, state));
+        });
+    }
+
+    /** Whether acceptors reach the node, of which it else learns nothing. */
+    private boolean isHeard() {
+        try {
+            var _ = readPoints.ask().join();
+            return true;
+        } catch (CompletionException e) {
+            return false;
+        }
+    }
+
+    private void begin(long attempt, LogId log, @Nullable LogState state) {
+        if (!begun || attempt != attempts) {
+            return;
+        }
+        if (state == null) {
+            end();
+        } else {
+            delivery.begin(log, state);
+        }
+    }
+
+    /** Asks learners what the log amounts to at an instance or a later one; null if none says so. */
+    private @Nullable LogState load(LogId log, long instance) {
+        int learner = learners.any();
+        for (int i = 0; i < TRIES; i++) {
+            try {
+                ServiceCalls.Answer answer =
+                        learners.calls().call(learners.address(learner), "/peer/state", null, ANSWER_MAX);
+                LogState state = answer.status() == OK ? read(answer.body(), log) : null;
+                if (state != null && state.position() >= instance) {
+                    return state;
+                }
+                learner++;
+                TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+            } catch (IOException e) {
+                learner++;
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return null;
+            }
+        }
+        return null;
+    }
+
+    /** Returns null if it is of another log, or of a version that this one does not know. */
+    private static @Nullable LogState read(byte[] body, LogId log) {
+        ByteBuffer head = ByteBuffer.wrap(body);
+        if (head.remaining() <= 2 * Long.BYTES || head.getLong() != log.value()) {
+            return null;
+        }
+        long instance = head.getLong();
+        try {
+            Bytes state = Bytes.wrap(body, head.position(), head.remaining());
+            return instance == 0 ? LogState.empty() : LogState.of(new LearnerSnapshot(instance, log, state));
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    /** Takes what the client node hands out, on the loop's thread. */
+    private void accept(Output output) {
+        switch (output) {
+            case Decided decided -> {
+                heardNanos = System.nanoTime();
+                if (begun) {
+                    delivery.accept(decided);
+                    if (!delivery.hasReaders()) {
+                        end();
+                    }
+                }
+            }
+            case LearnerStarted _, LearnerStopped _ -> end();
+            default -> {}
+        }
+    }
+
+    /** Readers go on elsewhere. On the loop's thread, also when it has ended. */
+    private void end() {
+        begun = false;
+        client.follow(false);
+        delivery.end();
+    }
+
+    /**
+     * To be called by a reader for whom nothing came. Where nothing was decided for long, acceptors are asked whether that is so: a node that they do
+     * not reach must not hold up its readers.
+     */
+    void requireHeard() {
+        long now = System.nanoTime();
+        if (now - heardNanos > QUIET_NANOS_MAX) {
+            heardNanos = now;
+            var _ = readPoints.ask().whenComplete((_, failure) -> {
+                if (failure != null) {
+                    var _ = loop.execute((_, _) -> end());
+                }
+            });
+        }
+    }
+}

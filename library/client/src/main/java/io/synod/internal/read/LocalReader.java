@@ -1,0 +1,166 @@
+package io.synod.internal.read;
+
+import io.synod.learner.Run;
+import io.synod.protocol.LogId;
+import io.synod.runtime.SideTask;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is delivered in this process, on its way to one reader. One thread adds, and one reads. While the reader waits, the thread that adds may
+ * read in its place, which saves waking it.
+ */
+final class LocalReader implements SideTask {
+
+    private static final long UNREAD_BYTES_MAX = 32L << 20;
+
+    /**
+     * What is delivered at an instance.
+     *
+     * @param bytes what it counts in memory
+     */
+    record Part(long instance, List<Run> runs, int bytes) {
+
+        /** Whether the log ends here: after it a reader goes on elsewhere. */
+        boolean isEnd() {
+            return instance == 0;
+        }
+    }
+
+    private static final Part END = new Part(0, List.of(), 0);
+
+    private final ConcurrentLinkedQueue<Part> parts = new ConcurrentLinkedQueue<>();
+    private final Consumer<SideTask> starter;
+    /** Held while another thread reads, and for the next two. */
+    private final ReentrantLock lent = new ReentrantLock();
+    private @Nullable Predicate<Part> inPlace;
+    private @Nullable Throwable failure;
+    private volatile @Nullable Thread waiting;
+    private final AtomicLong unreadBytes = new AtomicLong();
+    private volatile LogId log = LogId.UNKNOWN;
+    private volatile long first = Long.MAX_VALUE;
+    private volatile boolean ended;
+
+    /** @param starter is given this, to run or to wake it, when something was added */
+    LocalReader(Consumer<SideTask> starter) {
+        this.starter = starter;
+    }
+
+    /** What follows from an instance on. */
+    void begin(LogId begun, long instance) {
+        log = begun;
+        first = instance;
+    }
+
+    /** Returns false if the reader is too far behind. */
+    boolean add(Part part) {
+        parts.add(part);
+        starter.accept(this);
+        return unreadBytes.addAndGet(part.bytes()) <= UNREAD_BYTES_MAX;
+    }
+
+    void end() {
+        parts.add(END);
+        ended = true;
+        wake();
+    }
+
+    /** Whether everything from an instance on can be read here. */
+    boolean has(long instance) {
+        return instance >= first;
+    }
+
+    /** Whether nothing more is added. */
+    boolean isEnded() {
+        return ended;
+    }
+
+    /** The log that is read; unknown before it has begun. */
+    LogId log() {
+        return log;
+    }
+
+    /**
+     * Waits for the next instance; null if there is none, which may be before the time is over.
+     *
+     * @param meanwhile is offered instances on another thread, only during this call, and says whether it took each. What it throws is thrown here
+     */
+    @Nullable
+    Part take(long nanos, Predicate<Part> meanwhile) throws InterruptedException {
+        if (parts.isEmpty()) {
+            waiting = Thread.currentThread();
+            lend(meanwhile);
+            if (parts.isEmpty()) {
+                LockSupport.parkNanos(this, nanos);
+            }
+            waiting = null;
+            lend(null);
+        }
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        return poll();
+    }
+
+    private void lend(@Nullable Predicate<Part> reader) {
+        lent.lock();
+        try {
+            inPlace = reader;
+            if (failure instanceof RuntimeException e) {
+                throw e;
+            }
+            if (failure instanceof Error e) {
+                throw e;
+            }
+        } finally {
+            lent.unlock();
+        }
+    }
+
+    @Override
+    public void runHere() {
+        if (!lent.tryLock()) {
+            wake();
+            return;
+        }
+        try {
+            // One for each that was added, so that a loop is not kept for long.
+            Part next = parts.peek();
+            if (next != null && inPlace != null && inPlace.test(next)) {
+                var _ = poll();
+            } else if (next != null) {
+                wake();
+            }
+        } catch (RuntimeException | Error e) {
+            failure = e;
+            inPlace = null;
+            wake();
+        } finally {
+            lent.unlock();
+        }
+    }
+
+    @Override
+    public void wake() {
+        LockSupport.unpark(waiting);
+    }
+
+    /** Returns the next instance; null if there is none yet. */
+    @Nullable
+    Part poll() {
+        return read(parts.poll());
+    }
+
+    private @Nullable Part read(@Nullable Part part) {
+        if (part != null) {
+            unreadBytes.addAndGet(-part.bytes());
+        }
+        return part;
+    }
+}

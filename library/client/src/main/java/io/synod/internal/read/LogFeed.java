@@ -1,0 +1,320 @@
+package io.synod.internal.read;
+
+import io.synod.internal.Failure;
+import io.synod.learner.Run;
+import io.synod.protocol.LogId;
+import io.synod.protocol.SessionId;
+import io.synod.udp.PeerAddress;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The delivered log from a position on, whichever learner has it: where one goes, the next is asked for what follows. At the present it is read
+ * from this process's own client node, if there is one that follows it. One thread reads.
+ */
+public final class LogFeed implements AutoCloseable {
+
+    private static final int OTHER_LOG = 4_409;
+    private static final int GONE = 4_410;
+    private static final int HTTP_OTHER_LOG = 409;
+    private static final byte VALUES = 1;
+    private static final long RETRY_MILLIS_MIN = 10;
+    private static final long RETRY_MILLIS_MAX = 1_000;
+    private static final int INSTANCES_A_READ = 256;
+    /** How long a learner may be away that alone may have what follows: longer than its restart takes. */
+    private static final long LACKING_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
+    private static final long JOIN_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long JOIN_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
+
+    /** Takes what is read, in order, during a {@link #read}: on that thread, or on the client's loop. */
+    public interface Consumer {
+
+        /** A value. */
+        void value(long instance, int index, ByteBuffer value);
+
+        /** All values before this instance were given. */
+        void complete(long next);
+
+        /** Says that the next values were submitted in this session, and are numbered there from {@code firstNumber} on. */
+        default void origin(SessionId session, long firstNumber) {}
+
+        /** Says that a learner gives nothing more, before the feed tries the next learner. What this method throws ends the read. */
+        default void disconnected(Disconnection why) {}
+    }
+
+    private final Learners learners;
+    private final String start;
+    private final @Nullable LocalLog local;
+    private LogId log;
+    /** Where to read on, once something was read. */
+    private long instance;
+    private int index;
+    private int learner;
+    /** The learners that lack what follows, since when, and what the last of them said. */
+    private final Set<PeerAddress> lacking = new HashSet<>();
+    private long lackingNanos;
+    private String lack = "";
+    private long retryMillis = RETRY_MILLIS_MIN;
+    /** Whether a learner had sent all that there was. */
+    private boolean isCurrent;
+    private volatile @Nullable LocalReader reader;
+    private long joinNanos = System.nanoTime();
+    private long joinWaitNanos = JOIN_NANOS_MIN;
+    private volatile @Nullable LearnerConnection connection;
+    private volatile boolean closed;
+
+    private LogFeed(Learners learners, @Nullable LocalLog local, LogId log, String from) {
+        this.learners = learners;
+        this.local = local;
+        this.log = log;
+        this.start = from;
+        this.learner = learners.any();
+    }
+
+    /**
+     * Makes a feed that begins at a position of a log. It connects at the first read.
+     *
+     * @param local the log of this process's client node; null to read from learners only
+     */
+    public static LogFeed at(Learners learners, @Nullable LocalLog local, LogId log, long instance, int index) {
+        return new LogFeed(learners, local, log, instance + ":" + index);
+    }
+
+    /**
+     * Makes a feed of whichever log the learners have. It connects at the first read.
+     *
+     * @param from {@code earliest}, {@code latest}, an instance, or an instance and an index as {@code 42:7}
+     */
+    public static LogFeed at(Learners learners, @Nullable LocalLog local, String from) {
+        return new LogFeed(learners, local, LogId.UNKNOWN, from);
+    }
+
+    /** Returns where the feed reads on, as learners understand it. */
+    public String from() {
+        return instance == 0 ? start : instance + ":" + index;
+    }
+
+    /** The log that is read; unknown before something came. */
+    public LogId log() {
+        return log;
+    }
+
+    /** Whether a learner lacks what follows, and no other has given it yet. */
+    public boolean isLacking() {
+        return !lacking.isEmpty();
+    }
+
+    /**
+     * Gives what has come, as far as it came together.
+     *
+     * @param nanos how long to wait for something
+     * @return whether there was something
+     * @throws Failure.LogGone if no learner has what follows, of those that answer within a minute
+     */
+    public boolean read(long nanos, Consumer consumer) throws InterruptedException {
+        LocalReader near = local == null ? null : joined(local);
+        if (near != null && local != null) {
+            disconnect();
+            lacking.clear();
+            return read(local, near, nanos, consumer);
+        }
+        LearnerConnection open = connection;
+        if (open == null) {
+            open = connect(nanos, consumer);
+            if (open == null) {
+                return false;
+            }
+        }
+        Object next = open.take(nanos);
+        if (next instanceof ByteBuffer frame) {
+            if (frame.get(frame.position()) == VALUES) {
+                lacking.clear();
+            }
+            retryMillis = RETRY_MILLIS_MIN;
+            return give(frame, consumer);
+        }
+        if (next instanceof Disconnection end) {
+            disconnect();
+            ended(end, consumer);
+        }
+        return false;
+    }
+
+    /** Returns where to read in this process; null while that is not possible. */
+    private @Nullable LocalReader joined(LocalLog from) {
+        LocalReader joined = reader;
+        if (joined == null) {
+            if (isCurrent && System.nanoTime() - joinNanos >= 0) {
+                reader = from.join();
+                joinNanos = System.nanoTime() + joinWaitNanos;
+                joinWaitNanos = Math.min(JOIN_NANOS_MAX, 2 * joinWaitNanos);
+            }
+        } else if (joined.has(instance)) {
+            if (joined.log().equals(log)) {
+                return joined;
+            }
+            // Only a learner knows whether the position is good in another log.
+            from.leave(joined);
+            reader = null;
+        } else if (joined.isEnded()) {
+            reader = null;
+        }
+        return null;
+    }
+
+    private boolean read(LocalLog from, LocalReader near, long nanos, Consumer consumer) throws InterruptedException {
+        LocalReader.Part part = near.take(nanos, next -> giveIfNext(next, consumer));
+        if (part == null) {
+            from.requireHeard();
+            return false;
+        }
+        for (int left = INSTANCES_A_READ; part != null && left > 0; left--) {
+            if (part.isEnd() || part.instance() > instance) {
+                // A learner has what follows.
+                from.leave(near);
+                reader = null;
+                isCurrent = false;
+                break;
+            }
+            if (part.instance() == instance) {
+                give(part, consumer);
+            }
+            joinWaitNanos = JOIN_NANOS_MIN;
+            part = left == 1 ? null : near.poll();
+        }
+        consumer.complete(instance);
+        return true;
+    }
+
+    private boolean giveIfNext(LocalReader.Part part, Consumer consumer) {
+        if (closed || part.instance() != instance) {
+            return false;
+        }
+        give(part, consumer);
+        joinWaitNanos = JOIN_NANOS_MIN;
+        consumer.complete(instance);
+        return true;
+    }
+
+    private void give(LocalReader.Part part, Consumer consumer) {
+        int next = 0;
+        for (Run run : part.runs()) {
+            ByteBuffer values = ByteBuffer.wrap(run.body().toByteArray());
+            for (int i = 0; i < run.count(); i++) {
+                int length = values.getInt();
+                if (next >= index) {
+                    if (i == 0 || next == index) {
+                        consumer.origin(run.session(), run.firstNumber() + i);
+                    }
+                    consumer.value(instance, next, values.slice(values.position(), length));
+                }
+                values.position(values.position() + length);
+                next++;
+            }
+        }
+        instance++;
+        index = 0;
+    }
+
+    private @Nullable LearnerConnection connect(long nanos, Consumer consumer) throws InterruptedException {
+        String query = "progress=true&from=" + URLEncoder.encode(from(), StandardCharsets.UTF_8)
+                + (log.isKnown() ? "&log=" + log : "");
+        try {
+            LearnerConnection made = LearnerConnection.open(learners.calls(), learners.address(learner), query);
+            connection = made;
+            if (closed) {
+                made.close();
+            }
+            return made;
+        } catch (LearnerConnection.NotOpenedException e) {
+            ended(e.end(), consumer);
+            TimeUnit.MILLISECONDS.sleep(Math.min(retryMillis, TimeUnit.NANOSECONDS.toMillis(nanos)));
+            retryMillis = Math.min(RETRY_MILLIS_MAX, 2 * retryMillis);
+            return null;
+        } catch (IOException e) {
+            throw new Failure("the token cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Goes on to the next learner, unless none can help. */
+    private void ended(Disconnection end, Consumer consumer) {
+        consumer.disconnected(end);
+        switch (end.code()) {
+            case 400, 401, 403, 404 -> throw new Failure("the learner refuses to be read: " + end.reason());
+            case OTHER_LOG, HTTP_OTHER_LOG, GONE -> {
+                if (lacking.isEmpty()) {
+                    lackingNanos = System.nanoTime();
+                }
+                lacking.add(learners.address(learner));
+                lack = end.reason();
+                if (lacking.containsAll(learners.addresses())) {
+                    throw new Failure.LogGone("no learner has the log from " + from() + " on: " + lack);
+                }
+            }
+            default -> {
+                if (isLacking() && System.nanoTime() - lackingNanos > LACKING_NANOS_MAX) {
+                    throw new Failure.LogGone("no learner that answers has the log from " + from() + " on: " + lack);
+                }
+            }
+        }
+        learner++;
+    }
+
+    private boolean give(ByteBuffer frame, Consumer consumer) {
+        if (frame.get() != VALUES) {
+            return false;
+        }
+        // The learner took the position as one of its log, which may have another name since it continues a former one.
+        LogId named = new LogId(frame.getLong());
+        log = named.isKnown() ? named : log;
+        while (frame.hasRemaining()) {
+            instance = frame.getLong();
+            index = frame.getInt();
+            long sessionInstance = frame.getLong();
+            int sessionOrdinal = frame.getInt();
+            long number = frame.getLong();
+            int count = frame.getInt();
+            if (count == 0) {
+                consumer.complete(instance);
+            } else {
+                consumer.origin(new SessionId(sessionInstance, sessionOrdinal), number);
+            }
+            isCurrent = count == 0;
+            for (int i = 0; i < count; i++) {
+                int length = frame.getInt();
+                consumer.value(instance, index, frame.slice(frame.position(), length));
+                frame.position(frame.position() + length);
+                index++;
+            }
+        }
+        return true;
+    }
+
+    private void disconnect() {
+        LearnerConnection open = connection;
+        connection = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    /** Ends a {@link #read} that waits, soon; may be called by any thread. */
+    @Override
+    public void close() {
+        closed = true;
+        LearnerConnection open = connection;
+        if (open != null) {
+            open.close();
+        }
+        LocalReader joined = reader;
+        if (local != null && joined != null) {
+            local.leave(joined);
+        }
+    }
+}

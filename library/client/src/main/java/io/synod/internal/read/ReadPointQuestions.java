@@ -1,0 +1,80 @@
+package io.synod.internal.read;
+
+import io.synod.client.Client;
+import io.synod.client.RefusalReason;
+import io.synod.internal.Failure;
+import io.synod.learner.ReadPoint;
+import io.synod.role.Output;
+import io.synod.runtime.EventLoop;
+import io.synod.submission.Turns;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Asks acceptors how far the log is, through a client node. Thread-safe. */
+public final class ReadPointQuestions {
+
+    /** A question is lost only where the client's learner had to stop. */
+    private static final long ATTEMPT_MILLIS = 1_000;
+    private static final int ATTEMPTS = 15;
+
+    private final Client client;
+    private final EventLoop loop;
+    /** By the number of the question; only the loop's thread uses it. */
+    private final Map<Long, List<CompletableFuture<ReadPoint>>> waiting = new HashMap<>();
+    private final Turns<ReadPoint> shared = new Turns<>(this::ask, () -> {});
+
+    ReadPointQuestions(Client client, EventLoop loop) {
+        this.client = client;
+        this.loop = loop;
+    }
+
+    /**
+     * Returns an instance that is not before any that was delivered anywhere before the call; completed on the loop's thread, which must not
+     * wait. Or a {@link Failure} if too few acceptors answer.
+     */
+    public CompletableFuture<ReadPoint> ask() {
+        return ask(1);
+    }
+
+    /** As {@link #ask}, but all threads that ask at a time share one question. */
+    public CompletableFuture<ReadPoint> askShared() {
+        return shared.ask();
+    }
+
+    private CompletableFuture<ReadPoint> ask(int attempt) {
+        CompletableFuture<ReadPoint> point =
+                new CompletableFuture<ReadPoint>().orTimeout(ATTEMPT_MILLIS, TimeUnit.MILLISECONDS);
+        boolean taken = loop.execute((nowNanos, _) -> waiting
+                .computeIfAbsent(client.askReadPoint(nowNanos), _ -> new ArrayList<>()).add(point));
+        if (!taken) {
+            point.completeExceptionally(
+                    new Failure.Refused(RefusalReason.NOT_RUNNING, "this Synod was closed"));
+        }
+        return point.exceptionallyCompose(failure -> askAgain(attempt, failure));
+    }
+
+    private CompletableFuture<ReadPoint> askAgain(int attempt, Throwable failure) {
+        if (failure instanceof TimeoutException && attempt < ATTEMPTS) {
+            return ask(attempt + 1);
+        }
+        return CompletableFuture.failedFuture(failure instanceof TimeoutException
+                ? new Failure("too few acceptors tell how far the log is", failure)
+                : failure);
+    }
+
+    /** Takes what the client node hands out, on the loop's thread. */
+    void accept(Output output) {
+        if (output instanceof ReadPoint point) {
+            List<CompletableFuture<ReadPoint>> served = waiting.remove(point.question());
+            if (served != null) {
+                served.forEach(one -> one.complete(point));
+            }
+            waiting.values().removeIf(asked -> asked.getFirst().isDone());
+        }
+    }
+}

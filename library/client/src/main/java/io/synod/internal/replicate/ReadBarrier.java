@@ -1,0 +1,55 @@
+package io.synod.internal.replicate;
+
+import io.synod.internal.Failure;
+import io.synod.learner.ReadPoint;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Lets a linearizable query wait until its copy has all that was delivered before it. After a recovery the copy may have
+ * applied instances of the former log that the new one has not taken over, so an instance alone says nothing: the copy
+ * must be of the log that acceptors answer for. Thread-safe.
+ */
+final class ReadBarrier {
+
+    /** How long the copy may take to follow into another log. */
+    static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    private static final long AGAIN_MILLIS = 50;
+
+    private final Supplier<CompletableFuture<ReadPoint>> points;
+    private final CopyProgress progress;
+    private final long patienceNanos;
+
+    /** @param points asks acceptors how far the log is */
+    ReadBarrier(Supplier<CompletableFuture<ReadPoint>> points, CopyProgress progress, Duration patience) {
+        this.points = points;
+        this.progress = progress;
+        this.patienceNanos = patience.toNanos();
+    }
+
+    /** Is completed, with an instance up to which the copy is, when it may answer; or with a {@link Failure}. */
+    CompletableFuture<Long> pass() {
+        return pass(System.nanoTime() + patienceNanos);
+    }
+
+    private CompletableFuture<Long> pass(long endNanos) {
+        return points.get().thenCompose(point -> progress.reached(point.instance())
+                .thenCompose(applied -> applied == 0 || point.logId().equals(progress.log())
+                        ? CompletableFuture.completedFuture(applied)
+                        : passLater(point, endNanos)));
+    }
+
+    /** Either the copy or the client's learner has yet to follow into the new log, so acceptors are asked again. */
+    private CompletableFuture<Long> passLater(ReadPoint point, long endNanos) {
+        if (System.nanoTime() - endNanos > 0) {
+            return CompletableFuture.failedFuture(new Failure("this copy has the state of log " + progress.log()
+                    + ", and the cluster has log " + point.logId() + " since a recovery; no learner has confirmed that"
+                    + " the new log continues what the copy has applied"));
+        }
+        return CompletableFuture.completedFuture(endNanos).thenComposeAsync(this::pass,
+                CompletableFuture.delayedExecutor(AGAIN_MILLIS, TimeUnit.MILLISECONDS));
+    }
+}

@@ -1,0 +1,69 @@
+package io.synod.internal.state;
+
+import java.lang.reflect.Field;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The state of one object that lives on: its fields by name, so that a later version of its class may have more. What the class adds keeps
+ * its first value; what it lost, or has with another type, is refused. Not for several threads.
+ */
+public final class ObjectState {
+
+    private final Object object;
+    private final Map<String, StateField> fields = new LinkedHashMap<>();
+    /** Of the fields, in each format. */
+    private final Set<String> descriptions = new HashSet<>();
+
+    /** @throws IllegalArgumentException if a field cannot be stored */
+    public ObjectState(Object object) {
+        this.object = object;
+        StateCodecs codecs = new StateCodecs();
+        StateCodecs former = StateCodecs.ofFormat1();
+        for (Field field : StateField.all(object.getClass())) {
+            try {
+                StateField known = StateField.of(field, Map.of(), codecs);
+                descriptions.add(known.toString());
+                descriptions.add(StateField.of(field, Map.of(), former).toString());
+                // A constant is what the application made the object with.
+                if (!known.isConstant() && fields.put(known.name(), known) != null) {
+                    throw new IllegalArgumentException("two fields are named " + known.name());
+                }
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException("the state of " + object.getClass().getSimpleName()
+                        + " cannot be stored: " + e.getMessage() + ". A transient field is no part of it", e);
+            }
+        }
+    }
+
+    /** Writes the whole state. */
+    public void save(StateWriter out) {
+        var _ = out.keepSorting();
+        out.writeNumber(fields.size());
+        fields.forEach((name, field) -> {
+            out.writeText(name);
+            out.writeText(field.toString());
+            field.write(object, out, true);
+        });
+        out.end();
+    }
+
+    /** Takes over a state. */
+    public void restore(StateReader in) {
+        long count = in.readNumber();
+        for (long i = 0; i < count; i++) {
+            String name = in.readText();
+            String description = in.readText();
+            StateField field = fields.get(name);
+            if (field == null || !descriptions.contains(description)) {
+                throw new IllegalArgumentException("the snapshot has '" + description + "', and "
+                        + object.getClass().getSimpleName() + " has "
+                        + (field == null ? "no such field" : "'" + field + "'"));
+            }
+            field.read(object, in);
+        }
+        in.end();
+    }
+}

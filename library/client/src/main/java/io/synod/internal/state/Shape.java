@@ -1,0 +1,82 @@
+package io.synod.internal.state;
+
+import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.lang.reflect.WildcardType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A type with all of its arguments.
+ *
+ * @param type the class
+ * @param arguments its type arguments; of an array, the type of its elements
+ */
+record Shape(Class<?> type, List<Shape> arguments) {
+
+    /**
+     * Resolves a type.
+     *
+     * @param variables what the variables of the surrounding class stand for
+     * @throws IllegalArgumentException if a variable stands for nothing
+     */
+    static Shape of(Type type, Map<TypeVariable<?>, Shape> variables) {
+        return switch (type) {
+            case Class<?> simple when simple.isArray() ->
+                    new Shape(simple, List.of(of(simple.componentType(), variables)));
+            case Class<?> simple -> new Shape(simple, List.of());
+            case ParameterizedType generic -> {
+                List<Shape> arguments = new ArrayList<>();
+                for (Type argument : generic.getActualTypeArguments()) {
+                    arguments.add(of(argument, variables));
+                }
+                yield new Shape((Class<?>) generic.getRawType(), List.copyOf(arguments));
+            }
+            case GenericArrayType array -> {
+                Shape element = of(array.getGenericComponentType(), variables);
+                yield new Shape(element.type.arrayType(), List.of(element));
+            }
+            case WildcardType wildcard -> of(wildcard.getUpperBounds()[0], variables);
+            case TypeVariable<?> variable -> {
+                Shape bound = variables.get(variable);
+                if (bound == null) {
+                    throw new IllegalArgumentException("nothing says what " + variable + " is");
+                }
+                yield bound;
+            }
+            default -> throw new IllegalArgumentException("there is no way to store a " + type.getTypeName());
+        };
+    }
+
+    /** What the variables of the class stand for. */
+    Map<TypeVariable<?>, Shape> variables() {
+        TypeVariable<?>[] names = type.getTypeParameters();
+        Map<TypeVariable<?>, Shape> bound = new HashMap<>();
+        for (int i = 0; i < names.length && i < arguments.size(); i++) {
+            bound.put(names[i], arguments.get(i));
+        }
+        return bound;
+    }
+
+    /** Returns the hash of a layout that has one more part, of this type; the same in every process. */
+    int addTo(int layout, String name) {
+        int sum = (layout + " " + type.getSimpleName() + " " + name).hashCode();
+        for (Shape argument : arguments) {
+            sum = argument.addTo(sum, "");
+        }
+        return sum;
+    }
+
+    /** The type argument, which must be there. */
+    Shape argument(int index) {
+        if (index >= arguments.size()) {
+            throw new IllegalArgumentException("a " + type.getSimpleName() + " needs its type arguments, such as "
+                    + type.getSimpleName() + "<String>, to be stored");
+        }
+        return arguments.get(index);
+    }
+}

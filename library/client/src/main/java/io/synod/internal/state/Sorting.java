@@ -1,0 +1,84 @@
+package io.synod.internal.state;
+
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.PriorityBlockingQueue;
+import org.jspecify.annotations.Nullable;
+
+/** How a container sorts, as bits beside the one that says whether it has an order at all. */
+final class Sorting {
+
+    static final int NONE = 0;
+    static final int NATURAL = 2;
+    static final int REVERSE = 4;
+    /** By a comparator of the application, which cannot be stored. */
+    static final int OWN = 8;
+    static final int HEAP = 16;
+    static final int IGNORING_CASE = 32;
+
+    private Sorting() {}
+
+    static int of(Object container) {
+        boolean sorts = container instanceof SortedMap || container instanceof SortedSet || container instanceof EnumMap
+                || container instanceof EnumSet || container instanceof PriorityQueue
+                || container instanceof PriorityBlockingQueue;
+        if (!sorts) {
+            return container instanceof StoredOrder ? OWN : NONE;
+        }
+        Comparator<?> comparator = comparator(container);
+        int heap = container instanceof Queue ? HEAP : NONE;
+        if (comparator == null || comparator.equals(Comparator.naturalOrder())) {
+            return heap | NATURAL;
+        }
+        if (comparator.equals(String.CASE_INSENSITIVE_ORDER)) {
+            return heap | IGNORING_CASE;
+        }
+        return heap | (comparator.equals(Comparator.reverseOrder()) ? REVERSE : OWN);
+    }
+
+    static @Nullable Comparator<?> comparator(Object container) {
+        return switch (container) {
+            case SortedMap<?, ?> map -> map.comparator();
+            case SortedSet<?> set -> set.comparator();
+            case PriorityQueue<?> queue -> queue.comparator();
+            case PriorityBlockingQueue<?> queue -> queue.comparator();
+            default -> null;
+        };
+    }
+
+    /**
+     * Makes an empty container of a declared type that sorts so.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
+    static Object make(Class<?> type, int sorting, @Nullable Comparator<?> own) {
+        Comparator<?> comparator = switch (sorting & ~HEAP) {
+            case REVERSE -> Comparator.reverseOrder();
+            case IGNORING_CASE -> String.CASE_INSENSITIVE_ORDER;
+            default -> own;
+        };
+        if ((sorting & HEAP) != 0) {
+            return type.isAssignableFrom(PriorityQueue.class) ? new PriorityQueue<>(comparator)
+                    : new PriorityBlockingQueue<>(1, comparator);
+        }
+        if (type.isAssignableFrom(TreeMap.class)) {
+            return new TreeMap<>(comparator);
+        }
+        if (type.isAssignableFrom(TreeSet.class)) {
+            return new TreeSet<>(comparator);
+        }
+        if (type.isAssignableFrom(ConcurrentSkipListMap.class)) {
+            return new ConcurrentSkipListMap<>(comparator);
+        }
+        return type == ConcurrentSkipListSet.class ? new ConcurrentSkipListSet<>(comparator) : Instances.make(type);
+    }
+}

@@ -1,0 +1,102 @@
+package io.synod.internal.state;
+
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the codec of a type. Not for several threads; the codecs are. */
+public final class StateCodecs {
+
+    private final Map<Shape, StateCodec> known = new HashMap<>();
+    private boolean isOfFormat1;
+
+    /** Codecs that describe types as format 1 does, to recognize what was stored in it. The usual ones read both formats. */
+    public static StateCodecs ofFormat1() {
+        StateCodecs codecs = new StateCodecs();
+        codecs.isOfFormat1 = true;
+        return codecs;
+    }
+
+    boolean isOfFormat1() {
+        return isOfFormat1;
+    }
+
+    /**
+     * Returns the codec of a type.
+     *
+     * @param where what has the type, for the message
+     * @throws IllegalArgumentException if values of the type cannot be stored
+     */
+    public StateCodec of(Type type, String where) {
+        try {
+            return of(Shape.of(type, Map.of()), where);
+        } catch (IllegalArgumentException e) {
+            String message = String.valueOf(e.getMessage());
+            throw message.startsWith(where) ? e : new IllegalArgumentException(where + ": " + message, e);
+        }
+    }
+
+    StateCodec of(Shape shape, String where) {
+        StateCodec found = known.get(shape);
+        if (found == null) {
+            found = make(shape, where);
+            known.put(shape, found);
+        }
+        return found;
+    }
+
+    private StateCodec make(Shape shape, String where) {
+        Class<?> type = shape.type();
+        @Nullable StateCodec scalar = ScalarCodec.of(type);
+        if (scalar != null) {
+            return scalar;
+        }
+        if (type.isEnum()) {
+            return new EnumCodec(type);
+        }
+        if (type.isArray()) {
+            return new ArrayCodec(type.componentType(), of(shape.argument(0), where));
+        }
+        if (type == Optional.class) {
+            return new OptionalCodec(of(shape.argument(0), where));
+        }
+        if (Map.class.isAssignableFrom(type) && type.getName().startsWith("java.")) {
+            return new ContainerCodec(type, List.of(of(shape.argument(0), where), of(shape.argument(1), where)));
+        }
+        if (Collection.class.isAssignableFrom(type) && type.getName().startsWith("java.")) {
+            return new ContainerCodec(type, List.of(of(shape.argument(0), where)));
+        }
+        return ofOwnClass(shape, where);
+    }
+
+    private StateCodec ofOwnClass(Shape shape, String where) {
+        Class<?> type = shape.type();
+        if (type.isRecord()) {
+            RecordCodec codec = new RecordCodec(type);
+            known.put(shape, codec);
+            codec.resolve(shape, this);
+            return codec;
+        }
+        if (type.isSealed()) {
+            SealedCodec codec = new SealedCodec(type);
+            known.put(shape, codec);
+            codec.resolve(shape, this);
+            return codec;
+        }
+        boolean plain = !type.isInterface() && !Modifier.isAbstract(type.getModifiers())
+                && !type.getName().startsWith("java.") && !type.getName().startsWith("javax.");
+        if (!plain) {
+            throw new IllegalArgumentException(where + ": there is no way to store a " + type.getName()
+                    + "; numbers, texts, times, enums, records, sealed types, collections and plain classes can be stored");
+        }
+        ObjectCodec codec = new ObjectCodec(type);
+        known.put(shape, codec);
+        codec.resolve(shape, this);
+        return codec;
+    }
+}

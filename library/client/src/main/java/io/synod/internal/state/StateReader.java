@@ -1,0 +1,161 @@
+package io.synod.internal.state;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what {@link StateWriter} wrote. Damaged bytes end in {@link IllegalArgumentException}. Not for several threads. */
+public final class StateReader {
+
+    private static final int FORMER_BITS = 9;
+
+    private final byte[] bytes;
+    private final int end;
+    private final @Nullable Random order;
+    private int at;
+    private long layouts;
+    private @Nullable Queue<Comparator<?>> comparators;
+
+    public StateReader(byte[] bytes, int offset, int length) {
+        this(bytes, offset, length, null);
+    }
+
+    private StateReader(byte[] bytes, int offset, int length, @Nullable Random order) {
+        this.bytes = bytes;
+        this.at = offset;
+        this.end = offset + length;
+        this.order = order;
+    }
+
+    public StateReader(byte[] bytes) {
+        this(bytes, 0, bytes.length);
+    }
+
+    /**
+     * A reader that fills sets and maps without an order in one drawn from {@code order}, as they may have it in another process.
+     */
+    public static StateReader shuffling(byte[] bytes, Random order) {
+        return new StateReader(bytes, 0, bytes.length, order);
+    }
+
+    /** Reads one byte. */
+    public byte readByte() {
+        require(1);
+        return bytes[at++];
+    }
+
+    /** Reads 8 bytes, big-endian. */
+    public long readLong() {
+        require(Long.BYTES);
+        long value = 0;
+        for (int i = 0; i < Long.BYTES; i++) {
+            value = value << 8 | bytes[at++] & 0xFF;
+        }
+        return value;
+    }
+
+    /** Reads what {@link StateWriter#writeNumber} wrote. */
+    public long readNumber() {
+        long value = 0;
+        for (int shift = 0; shift < 64; shift += 7) {
+            byte next = readByte();
+            value |= (long) (next & 0x7F) << shift;
+            if (next >= 0) {
+                return value >>> 1 ^ -(value & 1);
+            }
+        }
+        throw new IllegalArgumentException("a number of more than 64 bits");
+    }
+
+    /** Reads a count of things that take a byte each at least. */
+    int readCount() {
+        long count = readNumber();
+        if (count < 0 || count > end - at) {
+            throw new IllegalArgumentException(
+                    "there are " + (end - at) + " bytes left, which hold no " + count + " more");
+        }
+        return (int) count;
+    }
+
+    /** Reads bytes with their length before them. */
+    public byte[] readBytes() {
+        int length = readCount();
+        at += length;
+        return Arrays.copyOfRange(bytes, at - length, at);
+    }
+
+    /** Reads a text in UTF-8. */
+    public String readText() {
+        int length = readCount();
+        at += length;
+        return new String(bytes, at - length, length, StandardCharsets.UTF_8);
+    }
+
+    boolean readPresence() {
+        return readByte() != 0;
+    }
+
+    /** Reads the byte before a record or an object that has this layout here; 0 if it is null. */
+    int readHead(int layout) {
+        int head = readByte();
+        layouts += (head & StateWriter.COUNTS_IN_LAYOUT) == 0 ? 0 : Integer.toUnsignedLong(layout);
+        return head;
+    }
+
+    /**
+     * Ends a command or a snapshot.
+     *
+     * @throws IllegalArgumentException if it was written of other types than it was read as
+     */
+    public void end() {
+        if (layouts == 0 ? !isAtEnd() : end - at != Long.BYTES || readLong() != layouts) {
+            throw new IllegalArgumentException(
+                    "a record or class in it had other components, or another order of them, than it has here");
+        }
+    }
+
+    /** Takes the comparators that a writer of this process has kept. */
+    void useComparators(Queue<Comparator<?>> kept) {
+        comparators = kept;
+    }
+
+    @Nullable
+    Comparator<?> nextComparator() {
+        return comparators == null ? null : comparators.poll();
+    }
+
+    /** Brings elements without an order of their own into that of this reader. */
+    void order(List<?> elements) {
+        if (order != null) {
+            Collections.shuffle(elements, order);
+        }
+    }
+
+    /** How many elements a hash table has held that are gone again, which changes its order too; 0 unless this reader shuffles. */
+    int formerElements() {
+        return order == null ? 0 : 1 << order.nextInt(FORMER_BITS);
+    }
+
+    /** Returns whether everything was read. */
+    public boolean isAtEnd() {
+        return at == end;
+    }
+
+    /** Returns what was not read yet. */
+    public byte[] rest() {
+        byte[] rest = Arrays.copyOfRange(bytes, at, end);
+        at = end;
+        return rest;
+    }
+
+    private void require(int count) {
+        if (end - at < count) {
+            throw new IllegalArgumentException("the bytes end too early");
+        }
+    }
+}

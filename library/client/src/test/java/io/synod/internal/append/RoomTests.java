@@ -1,0 +1,42 @@
+package io.synod.internal.append;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class RoomTests {
+
+    @Test
+    void whoFindsNoRoomWaitsUntilThereIs() throws Exception {
+        Room room = new Room(10);
+        AtomicLong taken = new AtomicLong();
+        Thread[] threads = new Thread[4];
+        for (int i = 0; i < threads.length; i++) {
+            threads[i] = Thread.ofPlatform().start(() -> {
+                try {
+                    for (int n = 0; n < 10_000; n++) {
+                        room.take(4);
+                        taken.addAndGet(4);
+                    }
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+            });
+        }
+        long given = 0;
+        while (given < 160_000) {
+            long there = taken.get() - given;
+            assertThat(there).isLessThanOrEqualTo(10 + 4 * 4);
+            if (there > 0) {
+                room.give(there);
+                given += there;
+            }
+        }
+        for (Thread thread : threads) {
+            thread.join();
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.synod.internal.read;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.synod.internal.Failure;
+import io.synod.internal.read.LocalReader.Part;
+import io.synod.runtime.SideTask;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class LocalReaderTests {
+
+    private final LocalReader reader = new LocalReader(SideTask::runHere);
+    private final List<Long> read = new ArrayList<>();
+
+    /** Returns when a thread waits that reads to the end. */
+    private FutureTask<List<Long>> readAll(Predicate<Part> meanwhile) {
+        FutureTask<List<Long>> all = new FutureTask<>(() -> {
+            while (true) {
+                Part part = reader.take(TimeUnit.HOURS.toNanos(1), meanwhile);
+                if (part != null && part.isEnd()) {
+                    return read;
+                }
+                if (part != null) {
+                    read.add(part.instance());
+                }
+            }
+        });
+        Thread thread = Thread.ofPlatform().daemon().start(all);
+        while (thread.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+        return all;
+    }
+
+    @Test
+    void eachInstanceIsReadOnceAndInOrderWhicheverThreadTakesIt() throws Exception {
+        FutureTask<List<Long>> all = readAll(part -> part.instance() % 7 != 0 && read.add(part.instance()));
+        reader.add(new Part(1, List.of(), 1));
+        assertThat(read).as("read by the thread that added it").containsExactly(1L);
+        LongStream.rangeClosed(2, 100_000).forEach(instance -> reader.add(new Part(instance, List.of(), 1)));
+        reader.end();
+        assertThat(all.get()).isEqualTo(LongStream.rangeClosed(1, 100_000).boxed().toList());
+    }
+
+    @Test
+    void whatFailsOnTheOtherThreadEndsTheReaderAndIsNotReadAgain() {
+        FutureTask<List<Long>> all = readAll(part -> {
+            read.add(part.instance());
+            throw new Failure("unknown command");
+        });
+        reader.add(new Part(1, List.of(), 1));
+        reader.add(new Part(2, List.of(), 1));
+        assertThatThrownBy(all::get).hasRootCauseMessage("unknown command");
+        assertThat(read).containsExactly(1L);
+    }
+}
