@@ -10,7 +10,7 @@ import io.synod.simulation.check.Failure;
 import io.synod.simulation.check.SubmittedValues;
 import io.synod.simulation.check.SubmittedValues.Position;
 import io.synod.simulation.check.SubmittedValues.Submission;
-import io.synod.simulation.option.LoadOptions;
+import io.synod.simulation.option.WorkloadOptions;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.Host;
@@ -31,7 +31,7 @@ final class User {
     private static final int KEYS_RETRIED = 6;
 
     private final int index;
-    private final LoadOptions load;
+    private final WorkloadOptions load;
     private final EventQueue events;
     private final SeededRandom random;
     private final SubmittedValues submitted;
@@ -43,7 +43,7 @@ final class User {
 
     User(
             int index,
-            LoadOptions load,
+            WorkloadOptions load,
             int lanes,
             EventQueue events,
             SeededRandom random,
@@ -114,7 +114,7 @@ final class User {
             events.after(random.exponential(load.intervalNanosMean()), this::act);
             return;
         }
-        switch (openCount() < OPEN_MAX ? load.pattern() : LoadOptions.Pattern.CLOSED_LOOP) {
+        switch (openCount() < OPEN_MAX ? load.pattern() : WorkloadOptions.Pattern.CLOSED_LOOP) {
             case STEADY -> submit(1);
             case BURSTS -> submit(random.between(1, load.burstMax()));
             case CLOSED_LOOP -> submit(Math.max(0, Math.min(8, load.burstMax()) - openCount()));
@@ -163,8 +163,8 @@ final class User {
     }
 
     private int valueBytes() {
-        int max = Math.max(LoadOptions.VALUE_BYTES_MIN, load.valueBytesMax());
-        return (int) random.logBetween(LoadOptions.VALUE_BYTES_MIN, max);
+        int max = Math.max(WorkloadOptions.VALUE_BYTES_MIN, load.valueBytesMax());
+        return (int) random.logBetween(WorkloadOptions.VALUE_BYTES_MIN, max);
     }
 
     private void submit(Client target, int lane, List<Submission> submissions, long nowNanos) {

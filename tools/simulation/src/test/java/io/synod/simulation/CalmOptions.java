@@ -8,11 +8,11 @@ import io.synod.simulation.option.ClusterOptions;
 import io.synod.simulation.option.DiskOptions;
 import io.synod.simulation.option.FaultOptions;
 import io.synod.simulation.option.LearnerFaultOptions;
-import io.synod.simulation.option.LoadOptions;
 import io.synod.simulation.option.MemberOptions;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.NetworkOptions;
 import io.synod.simulation.option.Options;
+import io.synod.simulation.option.WorkloadOptions;
 
 /** Options of clusters without random faults. */
 final class CalmOptions {
@@ -109,7 +109,7 @@ final class CalmOptions {
                 new DiskOptions(MILLIS, 0, 0, MILLIS, 0),
                 new FaultOptions(0, 0, 0, MILLIS, 0, layout.acceptors(), 0, 0, 0, 0, 0, 0, false, 0, 0, 0, 0, 0),
                 LearnerFaultOptions.NONE,
-                new LoadOptions(LoadOptions.Pattern.STEADY, 1_000_000 * MILLIS, 1, 100, 5_000 * MILLIS,
+                new WorkloadOptions(WorkloadOptions.Pattern.STEADY, 1_000_000 * MILLIS, 1, 100, 5_000 * MILLIS,
                         Long.MAX_VALUE, 0, 0),
                 members);
     }

@@ -25,7 +25,7 @@ public record Options(
         DiskOptions disk,
         FaultOptions faults,
         LearnerFaultOptions learnerFaults,
-        LoadOptions load,
+        WorkloadOptions load,
         MemberOptions members) {
 
     private static final long SECOND = 1_000_000_000L;
@@ -50,7 +50,7 @@ public record Options(
                 DiskOptions.draw(random.fork("disk")),
                 FaultOptions.draw(random.fork("faults"), drawn, cluster),
                 LearnerFaultOptions.draw(random.fork("learner faults"), drawn, cluster),
-                LoadOptions.draw(random.fork("load"), drawn, cluster),
+                WorkloadOptions.draw(random.fork("load"), drawn, cluster),
                 MemberOptions.draw(random.fork("members"), mix == Mix.RECOVERIES ? mix : drawn, cluster));
     }
 

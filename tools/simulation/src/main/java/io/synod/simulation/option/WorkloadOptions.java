@@ -14,7 +14,7 @@ import io.synod.simulation.random.SeededRandom;
  * @param keyedShare how often, of 1, a user submits a value with an idempotency key instead, new or again
  * @param readNanosMean the mean time between linearizable reads; 0 if there are none
  */
-public record LoadOptions(
+public record WorkloadOptions(
         Pattern pattern, long intervalNanosMean, int burstMax, int valueBytesMax, long deadlineNanos,
         long idleNanos, double keyedShare, long readNanosMean) {
 
@@ -31,10 +31,10 @@ public record LoadOptions(
     /** The fewest bytes of a value: it begins with a number that no other value has. */
     public static final int VALUE_BYTES_MIN = 16;
 
-    static LoadOptions draw(SeededRandom random, Mix mix, ClusterOptions cluster) {
+    static WorkloadOptions draw(SeededRandom random, Mix mix, ClusterOptions cluster) {
         Pattern pattern = random.pick(Pattern.values());
         boolean few = mix == Mix.CRASHES || mix == Mix.FORMING;
-        return new LoadOptions(
+        return new WorkloadOptions(
                 pattern,
                 switch (mix) {
                     case DUELS, LEFTOVERS, REJOINS -> random.logBetween(5_000_000, 50_000_000);
