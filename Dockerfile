@@ -8,7 +8,7 @@
 FROM maven:3.9.11-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
-RUN { [ -d deploy/distribution/target ] || mvn -B -q -Pquick,release -Dsynod.archives=plain package -am -pl deploy/distribution; } \
+RUN { [ -d deploy/distribution/target ] || mvn -B -q -Pquick,release -Dsynod.phase.platform=none package -am -pl deploy/distribution; } \
     && mkdir -p /libraries/lib /programs \
     && tar -xzf deploy/distribution/target/synod-*.tar.gz -C /programs --strip-components=1 \
     && find /programs/lib -name '*.jar' ! -name 'synod-*' -exec mv -t /libraries/lib {} +

@@ -47,6 +47,7 @@
     <module>client-service</module>
     <module>replica-service</module>
     <module>tools/simulation</module>
+    <module>tools/torture</module>
     <module>deploy/distribution</module>
     <module>tools/benchmarks</module>
     <module>library/testing</module>

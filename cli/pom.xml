@@ -11,13 +11,9 @@
 
   <artifactId>synod-cli</artifactId>
   <name>Synod command line</name>
-  <description>The commands, the launcher of local clusters, and the torture with its checker</description>
+  <description>The command synod, and the launcher of local clusters</description>
 
   <dependencies>
-    <dependency>
-      <groupId>io.synod</groupId>
-      <artifactId>synod-service-base</artifactId>
-    </dependency>
     <dependency>
       <groupId>io.synod</groupId>
       <artifactId>synod-client</artifactId>
@@ -30,5 +26,27 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- The distribution takes the program's libraries from this manifest. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive combine.self="merge">
+            <manifest>
+              <mainClass>io.synod.cli.SynodCommand</mainClass>
+              <addClasspath>true</addClasspath>
+            </manifest>
+          </archive>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -22,12 +22,6 @@
       <groupId>io.synod</groupId>
       <artifactId>synod-service-base</artifactId>
     </dependency>
-    <!-- So that the images have the command line beside the service. -->
-    <dependency>
-      <groupId>io.synod</groupId>
-      <artifactId>synod-cli</artifactId>
-      <scope>runtime</scope>
-    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>

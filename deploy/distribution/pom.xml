@@ -12,13 +12,24 @@
 
   <artifactId>synod-distribution</artifactId>
   <name>Synod distribution</name>
-  <description>Makes the archives to install, with and without a Java runtime, and a package for Debian</description>
+  <description>Lays out the programs, and packs them into the archives and the package for Debian</description>
 
   <properties>
-    <!-- Where nothing is compiled there is nothing that could make them. -->
+    <!-- Where nothing is compiled there is nothing that could lay out the programs, and so nothing to pack. -->
     <exec.skip>${maven.main.skip}</exec.skip>
+    <assembly.skipAssembly>${maven.main.skip}</assembly.skipAssembly>
+    <jdeb.skip>${maven.main.skip}</jdeb.skip>
+    <jdeb.version>1.14</jdeb.version>
     <maven.install.skip>true</maven.install.skip>
     <synod.java>java</synod.java>
+    <!-- The script synod turns the archive off. A release turns on the archive with a runtime, and on Linux the package. -->
+    <synod.phase.archive>package</synod.phase.archive>
+    <synod.phase.platform>none</synod.phase.platform>
+    <synod.phase.debian>none</synod.phase.debian>
+    <synod.programs>${project.build.directory}/programs</synod.programs>
+    <synod.platform>${project.build.directory}/platform</synod.platform>
+    <synod.system>linux</synod.system>
+    <synod.processor>${os.arch}</synod.processor>
   </properties>
 
   <dependencies>
@@ -88,33 +99,26 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <dependency>
-      <groupId>io.synod</groupId>
-      <artifactId>synod-simulation</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- The script for completion is made from the commands. -->
+    <!-- These programs and their libraries are taken from the class path. The script for completion is made from the commands. -->
     <dependency>
       <groupId>io.synod</groupId>
       <artifactId>synod-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-simulation</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-torture</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
     </dependency>
     <!-- Knows which of its native libraries a platform needs. -->
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-      <version>${commons-compress.version}</version>
     </dependency>
   </dependencies>
 
@@ -124,24 +128,153 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>${exec-maven-plugin.version}</version>
+        <configuration>
+          <!-- This is the Java of the toolchain, whose runtime goes into an archive. -->
+          <executable>${synod.java}</executable>
+        </configuration>
         <executions>
           <execution>
-            <id>archives</id>
+            <id>programs</id>
             <phase>package</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
-              <!-- That of the toolchain, whose runtime goes into an archive. -->
-              <executable>${synod.java}</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-cp</argument>
+                <classpath/>
+                <argument>io.synod.distribution.Programs</argument>
+                <argument>${maven.multiModuleProjectDirectory}</argument>
+                <argument>${project.version}</argument>
+                <argument>${synod.programs}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>platform-files</id>
+            <phase>${synod.phase.platform}</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
               <arguments>
                 <argument>-cp</argument>
                 <classpath/>
-                <argument>io.synod.distribution.Distribution</argument>
-                <argument>${maven.multiModuleProjectDirectory}</argument>
-                <argument>${project.version}</argument>
-                <argument>${synod.archives}</argument>
+                <argument>io.synod.distribution.PlatformFiles</argument>
+                <argument>${synod.programs}</argument>
+                <argument>${synod.platform}</argument>
               </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- An archive that an earlier build made, and this build does not, would pass for one of the present sources. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>earlier-archives</id>
+            <phase>${synod.phase.archive}</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.main.skip}</skip>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>synod*.tar.gz</include>
+                    <include>synod*.deb</include>
+                  </includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <configuration>
+          <finalName>synod-${project.version}</finalName>
+          <attach>false</attach>
+          <tarLongFileMode>gnu</tarLongFileMode>
+        </configuration>
+        <executions>
+          <execution>
+            <id>plain-archive</id>
+            <phase>${synod.phase.archive}</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>src/assembly/plain.xml</descriptors>
+              <appendAssemblyId>false</appendAssemblyId>
+            </configuration>
+          </execution>
+          <execution>
+            <id>platform-archive</id>
+            <phase>${synod.phase.platform}</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>src/assembly/platform.xml</descriptors>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.vafer</groupId>
+        <artifactId>jdeb</artifactId>
+        <version>${jdeb.version}</version>
+        <executions>
+          <execution>
+            <id>debian-package</id>
+            <phase>${synod.phase.debian}</phase>
+            <goals>
+              <goal>jdeb</goal>
+            </goals>
+            <configuration>
+              <deb>[[buildDir]]/synod_[[version]]_${synod.debian.architecture}.deb</deb>
+              <controlDir>${project.basedir}/src/main/debian</controlDir>
+              <changesEnabled>false</changesEnabled>
+              <attach>false</attach>
+              <dataSet>
+                <data>
+                  <type>archive</type>
+                  <src>${project.build.directory}/synod-${project.version}-linux-${synod.processor}.tar.gz</src>
+                  <mapper>
+                    <type>perm</type>
+                    <strip>1</strip>
+                    <prefix>/usr/lib/synod</prefix>
+                  </mapper>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/bin/synod</linkName>
+                  <linkTarget>../lib/synod/bin/synod</linkTarget>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/share/bash-completion/completions/synod</linkName>
+                  <linkTarget>../../../lib/synod/completion/synod.bash</linkTarget>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.basedir}/src/main/layout/systemd/synod@.service</src>
+                  <dst>/usr/lib/systemd/system/synod@.service</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${maven.multiModuleProjectDirectory}/LICENSE</src>
+                  <dst>/usr/share/doc/synod/copyright</dst>
+                </data>
+              </dataSet>
             </configuration>
           </execution>
         </executions>
@@ -158,6 +291,67 @@
       </activation>
       <properties>
         <synod.java>${java.home}/bin/java</synod.java>
+      </properties>
+    </profile>
+    <profile>
+      <id>release</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <synod.phase.platform>package</synod.phase.platform>
+      </properties>
+    </profile>
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <properties>
+        <synod.phase.platform>package</synod.phase.platform>
+      </properties>
+    </profile>
+    <!-- These profiles name the platform as the archive and Debian do. -->
+    <profile>
+      <id>linux-x64</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>amd64</arch>
+        </os>
+      </activation>
+      <properties>
+        <synod.processor>x64</synod.processor>
+        <synod.debian.architecture>amd64</synod.debian.architecture>
+        <synod.phase.debian>${synod.phase.platform}</synod.phase.debian>
+      </properties>
+    </profile>
+    <profile>
+      <id>linux-aarch64</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <synod.debian.architecture>arm64</synod.debian.architecture>
+        <synod.phase.debian>${synod.phase.platform}</synod.phase.debian>
+      </properties>
+    </profile>
+    <profile>
+      <id>macos</id>
+      <activation>
+        <os>
+          <family>mac</family>
+        </os>
+      </activation>
+      <properties>
+        <synod.system>macos</synod.system>
       </properties>
     </profile>
   </profiles>

@@ -43,23 +43,18 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
+      <!-- The distribution takes the program's libraries from this manifest. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <!-- Runs as: java -cp 'target/synod-simulation-${project.version}.jar:target/lib/*' MAIN -->
-          <execution>
-            <id>lib</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive combine.self="merge">
+            <manifest>
+              <mainClass>io.synod.simulation.SimulateCommand</mainClass>
+              <addClasspath>true</addClasspath>
+            </manifest>
+          </archive>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -14,10 +14,8 @@ import io.synod.cli.cluster.UpgradeCommand;
 import io.synod.cli.keys.KeygenCommand;
 import io.synod.cli.keys.TokenCommand;
 import io.synod.cli.load.BenchCommand;
-import io.synod.cli.load.FailoverCommand;
 import io.synod.cli.load.KclientCommand;
 import io.synod.cli.load.LearnerCommand;
-import io.synod.cli.load.ReconfigureCommand;
 import io.synod.cli.log.BackupCommand;
 import io.synod.cli.log.RejoinCommand;
 import io.synod.cli.log.SubmitCommand;
@@ -25,11 +23,11 @@ import io.synod.cli.log.TailCommand;
 import io.synod.cli.log.TrimCommand;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
-import io.synod.cli.torture.TortureCommand;
 import io.synod.cluster.ConfigurationException;
 import io.synod.cluster.NearestName;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -59,13 +57,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
         usageHelpAutoWidth = true)
 public final class SynodCommand implements Runnable {
 
-    /** The commands, in the order of the help. */
+    /** The commands of this jar, in the order of the help. The commands of the tools follow {@code simulate}. */
     private static final List<Class<?>> COMMANDS = List.of(DemoCommand.class, UpCommand.class, StartCommand.class,
             StopCommand.class, RestartCommand.class, StatusCommand.class, MembersCommand.class, UpgradeCommand.class,
             LogsCommand.class, SubmitCommand.class, TailCommand.class, TrimCommand.class, RejoinCommand.class,
             RecoverCommand.class, BackupCommand.class, RestoreCommand.class, KeygenCommand.class, BenchCommand.class,
-            KclientCommand.class, LearnerCommand.class, SimulateCommand.class, TortureCommand.class,
-            FailoverCommand.class, ReconfigureCommand.class, TokenCommand.class, RunCommand.class,
+            KclientCommand.class, LearnerCommand.class, SimulatePlaceholder.class, TokenCommand.class, RunCommand.class,
             CompletionCommand.class, VersionCommand.class, HelpCommand.class);
 
     @Spec
@@ -81,12 +78,17 @@ public final class SynodCommand implements Runnable {
         System.exit(commandLineFor(args).execute(args));
     }
 
-    /** Returns the whole command line, ready to execute. */
+    /** Returns the whole command line, with the commands of the tools that are installed, ready to execute. */
     public static CommandLine commandLine() {
-        return commandLine(COMMANDS);
+        List<Class<?>> commands = new ArrayList<>(COMMANDS);
+        commands.addAll(COMMANDS.indexOf(SimulatePlaceholder.class) + 1, ToolCommands.installed());
+        return commandLine(commands);
     }
 
-    /** Returns a command line that has what these arguments need. Only help needs the options of other commands, and reading them takes time. */
+    /**
+     * Returns a command line that has what these arguments need. Reading the options of every command, and opening the jar of the
+     * tools, takes time that a single command of this jar need not spend.
+     */
     static CommandLine commandLineFor(String... args) {
         for (Class<?> command : COMMANDS) {
             if (args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0])

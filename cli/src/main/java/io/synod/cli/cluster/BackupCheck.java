@@ -8,7 +8,6 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -52,7 +51,7 @@ public final class BackupCheck {
         try {
             var _ = classPath();
             return true;
-        } catch (CommandFailure | UncheckedIOException _) {
+        } catch (CommandFailure _) {
             return false;
         }
     }

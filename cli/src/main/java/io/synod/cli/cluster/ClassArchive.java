@@ -2,7 +2,6 @@ package io.synod.cli.cluster;
 
 import io.synod.protocol.NodeType;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
@@ -14,20 +13,18 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A cache of loaded and linked classes (JEP 483, 514, 515) that all services share; with it a start takes less than
  * half the processor time. The JVM uses such a cache when the class path of the process begins with the one that the
- * cache was made for. So the libraries that every service has come first, from one directory, and the cache is
+ * cache was made for. So the libraries that every service has come first, and the cache is
  * made only for these: it outlives every rebuild of the project's own code, and is made again only when a
  * library or the JDK changes.
  *
@@ -41,11 +38,6 @@ record ClassArchive(Path file, List<Path> classPath) {
     private static final Instant TRAINING_TIME = Instant.parse("2026-01-01T00:00:00Z");
     private static final int MAKING_SECONDS_MAX = 180;
 
-    /** Returns whether a library is one that the class path begins with. */
-    boolean covers(String library) {
-        return classPath.stream().anyMatch(jar -> jar.getFileName().toString().equals(library));
-    }
-
     /**
      * Returns the cache, made now if it is missing; null if it cannot be made, which costs only time.
      *
@@ -53,7 +45,7 @@ record ClassArchive(Path file, List<Path> classPath) {
      */
     static @Nullable ClassArchive prepare(Installation installation, Progress progress) {
         try {
-            List<Path> classPath = shareLibraries(installation);
+            List<Path> classPath = sharedClassPath(installation);
             Path directory = installation.cache();
             Path file = directory.resolve("services-" + fingerprint(classPath) + ".aot");
             ClassArchive archive = new ClassArchive(file, classPath);
@@ -71,50 +63,29 @@ record ClassArchive(Path file, List<Path> classPath) {
         }
     }
 
-    /** Answers the libraries that all services have and the training run, in order; copies them where each service has its own. */
-    private static List<Path> shareLibraries(Installation installation) throws IOException {
-        Path shared = installation.cache().resolve("lib");
-        Files.createDirectories(shared);
-        Set<String> common = new HashSet<>(names(installation, NodeType.CLIENT));
+    /** Returns the libraries of other projects that all services have, and last the jar of the training run. */
+    private static List<Path> sharedClassPath(Installation installation) throws IOException {
+        List<Path> classPath = new ArrayList<>(installation.libraries(NodeType.CLIENT));
         for (NodeType type : NodeType.values()) {
-            common.retainAll(names(installation, type));
+            classPath.retainAll(installation.libraries(type));
         }
-        common.removeIf(name -> name.startsWith("synod-"));
-        List<Path> classPath = new ArrayList<>();
-        for (Path library : installation.libraries(NodeType.CLIENT)) {
-            if (common.contains(library.getFileName().toString())) {
-                classPath.add(installation.sharesLibraries() ? library : copyTo(shared, library));
-            }
-        }
-        classPath.add(trainingJar(shared));
+        classPath.removeIf(library -> library.getFileName().toString().startsWith("synod-"));
+        classPath.add(trainingJar(installation));
         return classPath;
     }
 
-    private static Set<String> names(Installation installation, NodeType type) {
-        return installation.libraries(type).stream().map(jar -> jar.getFileName().toString())
-                .collect(Collectors.toSet());
-    }
-
-    private static Path copyTo(Path directory, Path from) throws IOException {
-        Path to = directory.resolve(from.getFileName());
-        if (!Files.exists(to) || Files.size(to) != Files.size(from)) {
-            Path whole = directory.resolve(from.getFileName() + "." + ProcessHandle.current().pid());
-            Files.copy(from, whole, StandardCopyOption.REPLACE_EXISTING);
-            Files.move(whole, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        }
-        return to;
-    }
-
-    /** Writes a jar that holds only the training run, unless the same stands there. */
-    private static Path trainingJar(Path shared) throws IOException {
+    /** Copies the training run from the client-service into a jar of its own, unless that jar is there already. */
+    private static Path trainingJar(Installation installation) throws IOException {
         String resource = TRAINING_RUN.replace('.', '/') + ".class";
         byte[] code;
-        try (InputStream stream = ClassArchive.class.getClassLoader().getResourceAsStream(resource)) {
-            if (stream == null) {
-                throw new IOException(resource + " is missing");
+        try (JarFile service = new JarFile(installation.application(NodeType.CLIENT).toFile())) {
+            JarEntry training = service.getJarEntry(resource);
+            if (training == null) {
+                throw new IOException(service.getName() + " has no " + resource);
             }
-            code = stream.readAllBytes();
+            code = service.getInputStream(training).readAllBytes();
         }
+        Path shared = Files.createDirectories(installation.cache().resolve("lib"));
         Path jar = shared.resolve(TRAINING_JAR);
         Path whole = shared.resolve(TRAINING_JAR + "." + ProcessHandle.current().pid());
         try (OutputStream file = Files.newOutputStream(whole); JarOutputStream stream = new JarOutputStream(file)) {

@@ -5,7 +5,6 @@ import io.synod.cli.shared.ExitStatus;
 import io.synod.protocol.NodeType;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,23 +16,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the programs of the services are, and the Java that runs them. An unpacked archive has one {@code lib} for all, in which
- * {@code synod-ROLE.jar} lists, in its manifest, what the role needs. In a checkout the script lays out each service by itself
- * ({@code <module>/target/launch}: {@code app.jar} with the service's own classes, {@code lib} with what it needs).
+ * Says where the programs of the services are, and which Java runs them. A checkout and an unpacked archive both have one folder
+ * {@code lib}, in which the manifest of {@code synod-ROLE.jar} names the role's main class and libraries.
  *
- * @param root the directory of the archive, or the root of the project
- * @param cache where this user may keep what makes starts fast
+ * @param lib the folder of the programs and their libraries
+ * @param script the script {@code synod} that started this command
+ * @param cache the folder in which this user may keep what makes starts fast
  */
-record Installation(Path root, Path cache) {
+record Installation(Path lib, Path script, Path cache) {
 
-    /** Reads where the script says it is. */
+    /** Reads the paths that the script has passed. */
     static Installation current() {
-        String root = System.getProperty("synod.root");
-        if (root == null) {
+        return new Installation(passed("synod.root").resolve("lib"), passed("synod.script"), passed("synod.cache"));
+    }
+
+    private static Path passed(String property) {
+        String path = System.getProperty(property);
+        if (path == null) {
             throw new CommandFailure(ExitStatus.USAGE, "this command is started by the script synod");
         }
-        return new Installation(Path.of(root),
-                Path.of(System.getProperty("synod.cache", Path.of(root, "target", "launch").toString())));
+        return Path.of(path);
     }
 
     /** The Java that runs this command runs the services too. */
@@ -41,90 +43,50 @@ record Installation(Path root, Path cache) {
         return Path.of(System.getProperty("java.home"), "bin", "java");
     }
 
-    /** The script that starts every command. */
-    Path script() {
-        return root.resolve(sharesLibraries() ? "bin/synod" : "synod");
-    }
-
-    /** The jar of an unpacked archive that has a service's own classes and names its libraries; not there in a checkout. */
-    private Path installed(NodeType type) {
-        return root.resolve("lib").resolve("synod-" + type + ".jar");
-    }
-
-    private Path laidOut(NodeType type) {
-        return root.resolve(type + "-service").resolve("target").resolve("launch");
-    }
-
-    /** Whether each library is there once, for all services. */
-    boolean sharesLibraries() {
-        return Files.exists(installed(NodeType.CLIENT));
-    }
-
     /** Returns the jar with a service's own classes. */
-    private Path application(NodeType type) {
-        Path jar = installed(type);
-        return Files.exists(jar) ? jar : laidOut(type).resolve("app.jar");
+    Path application(NodeType type) {
+        return lib.resolve("synod-" + type + ".jar");
+    }
+
+    /** Returns the main class of a service. */
+    String applicationClass(NodeType type) {
+        return attribute(type, Attributes.Name.MAIN_CLASS);
     }
 
     /** Returns a service's libraries, in order. */
     List<Path> libraries(NodeType type) {
-        Path jar = installed(type);
-        return Files.exists(jar) ? librariesNamedBy(jar) : jars(laidOut(type).resolve("lib"));
+        return Stream.of(attribute(type, Attributes.Name.CLASS_PATH).split(" ")).map(lib::resolve).toList();
     }
 
-    private static List<Path> librariesNamedBy(Path jar) {
+    private String attribute(NodeType type, Attributes.Name name) {
+        Path jar = application(type);
+        if (!Files.exists(jar)) {
+            throw new CommandFailure(ExitStatus.FAILED, jar + " is missing; build or unpack the programs again");
+        }
         try (JarFile file = new JarFile(jar.toFile())) {
             Manifest manifest = file.getManifest();
-            String names = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
-            if (names == null) {
+            String value = manifest == null ? null : manifest.getMainAttributes().getValue(name);
+            if (value == null) {
                 throw new CommandFailure(ExitStatus.FAILED,
-                        jar + " does not name its libraries; unpack the archive again");
+                        jar + " has no " + name + "; build or unpack the programs again");
             }
-            return Stream.of(names.split(" ")).map(jar::resolveSibling).toList();
+            return value;
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "cannot read " + jar + ": " + e.getMessage(), e);
         }
     }
 
-    /** The main class of a service. */
-    static String applicationClass(NodeType type) {
-        return switch (type) {
-            case ACCEPTOR -> "io.synod.acceptor.service.AcceptorApplication";
-            case PROPOSER -> "io.synod.proposer.service.ProposerApplication";
-            case LEARNER -> "io.synod.learner.service.LearnerApplication";
-            case CLIENT -> "io.synod.client.service.ClientApplication";
-            case REPLICA -> "io.synod.replica.service.ReplicaApplication";
-        };
-    }
-
-    /** Returns the class path of a service that begins with the jars of an archive; all of them are its libraries too. */
+    /** Returns the class path of a service. It begins with the jars of the class archive, if there is one. */
     String classPath(NodeType type, @Nullable ClassArchive archive) {
-        Path application = application(type);
-        if (!Files.exists(application)) {
-            throw new CommandFailure(ExitStatus.FAILED, application + " is missing: start through the script synod");
-        }
-        List<Path> path = new ArrayList<>();
-        if (archive != null) {
-            path.addAll(archive.classPath());
-        }
-        for (Path jar : libraries(type)) {
-            if (archive == null || !archive.covers(jar.getFileName().toString())) {
-                path.add(jar);
-            }
-        }
-        path.add(application);
+        List<Path> path = new ArrayList<>(archive == null ? List.of() : archive.classPath());
+        List<Path> libraries = new ArrayList<>(libraries(type));
+        libraries.removeAll(path);
+        path.addAll(libraries);
+        path.add(application(type));
         return joined(path);
     }
 
     static String joined(List<Path> path) {
         return String.join(File.pathSeparator, path.stream().map(Path::toString).toList());
-    }
-
-    private static List<Path> jars(Path directory) {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("the services are not laid out; start through the script synod", e);
-        }
     }
 }

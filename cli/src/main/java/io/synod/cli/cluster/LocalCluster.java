@@ -99,7 +99,7 @@ final class LocalCluster {
         }
         command.addAll(JvmFlags.service(System.getenv(JvmFlags.ENVIRONMENT)));
         command.addAll(List.of("-cp", installation.classPath(service.type(), archive)));
-        command.add(Installation.applicationClass(service.type()));
+        command.add(installation.applicationClass(service.type()));
         command.add("--spring.config.additional-location=" + data.planFile().toUri());
         command.add("--paxos.id=" + service.id());
         command.add("--server.port=" + plan.httpPort(service));

@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
  * A client under load: each of its lanes always has a number of values without an outcome. What a round brought to an end is
  * submitted again in the same round, so the whole window is refilled at once and travels together.
  */
-final class ClosedLoopLoad implements Role {
+public final class ClosedLoopLoad implements Role {
 
     private final Client client;
     private final LoadStatistics statistics;
@@ -39,7 +39,7 @@ final class ClosedLoopLoad implements Role {
      *     learner delivers them
      * @param sessions told of each session that a lane opens, on the loop's thread
      */
-    ClosedLoopLoad(
+    public ClosedLoopLoad(
             Client client,
             LoadStatistics statistics,
             int outstanding,

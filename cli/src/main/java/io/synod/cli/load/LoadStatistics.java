@@ -10,7 +10,7 @@ import org.HdrHistogram.Histogram;
  * Each lane's tickets must get their outcomes in order and once; what comes twice, or is skipped, is counted here rather than
  * taken on trust.
  */
-final class LoadStatistics {
+public final class LoadStatistics {
 
     private final DeliveryStats deliveries = new DeliveryStats();
     private final LongAdder delivered = new LongAdder();
@@ -21,7 +21,7 @@ final class LoadStatistics {
     private final long[] nextTicket;
     private final long[] nextSequence;
 
-    LoadStatistics(int lanes) {
+    public LoadStatistics(int lanes) {
         nextTicket = new long[lanes];
         Arrays.fill(nextTicket, 1);
         nextSequence = new long[lanes];
@@ -96,7 +96,7 @@ final class LoadStatistics {
     }
 
     /** Values decided and delivered so far. */
-    long delivered() {
+    public long delivered() {
         return delivered.sum();
     }
 
@@ -106,12 +106,12 @@ final class LoadStatistics {
     }
 
     /** Values refused: certainly not in the log. */
-    long refused() {
+    public long refused() {
         return refused.sum();
     }
 
     /** Values without a delivery: those that were called unknown, and those that never got an outcome in their turn. */
-    long lost() {
+    public long lost() {
         return unknown.sum() + skipped.sum();
     }
 
@@ -121,7 +121,7 @@ final class LoadStatistics {
     }
 
     /** Returns the longest time without a delivery since this was last called, in nanoseconds. */
-    long takeLongestPauseNanos() {
+    public long takeLongestPauseNanos() {
         return deliveries.takeLongestNanos();
     }
 }

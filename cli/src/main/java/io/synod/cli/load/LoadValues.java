@@ -10,7 +10,7 @@ import java.util.List;
  * The values of a load. Those that come back by another way than they went carry a stamp: the lane, the value's sequence in
  * it from 1, and when it was submitted. Only the loop's thread asks for values.
  */
-final class LoadValues {
+public final class LoadValues {
 
     /** A stamp's bytes: lane, sequence, time. */
     static final int STAMP_BYTES = Integer.BYTES + 2 * Long.BYTES;
@@ -42,7 +42,7 @@ final class LoadValues {
      * @param lanes how many lanes there are
      * @param outstanding how many values a lane asks for at most
      */
-    LoadValues(int valueBytes, boolean stamped, int lanes, int outstanding) {
+    public LoadValues(int valueBytes, boolean stamped, int lanes, int outstanding) {
         this.valueBytes = valueBytes;
         this.stamped = stamped;
         this.same = Collections.nCopies(outstanding, Bytes.wrap(letters(valueBytes)));

@@ -5,16 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.spi.ToolProvider;
 
 /** Until it is closed, the learner's program counts as installed, and gives the same answer about every copy. */
 final class StubReader implements AutoCloseable {
 
-    private static final String ROOT = "synod.root";
+    private static final List<String> PATHS = List.of("synod.root", "synod.script", "synod.cache");
 
     StubReader(Path root, String says, int status) throws IOException {
-        Path launch = root.resolve("learner-service/target/launch");
-        Files.createDirectories(launch.resolve("lib"));
+        Path jar = Files.createDirectories(root.resolve("lib")).resolve("synod-learner.jar");
+        Path manifest = Files.writeString(root.resolve("manifest"), "Class-Path: library.jar\n");
         Path source = Files.writeString(root.resolve("CopyCheck.java"), """
                 package io.synod.learner.storage;
 
@@ -27,8 +28,8 @@ final class StubReader implements AutoCloseable {
                 """.formatted(says, status));
         String classes = root.resolve("classes").toString();
         run("javac", "-proc:none", "-d", classes, source.toString());
-        run("jar", "--create", "--file", launch.resolve("app.jar").toString(), "-C", classes, ".");
-        System.setProperty(ROOT, root.toString());
+        run("jar", "--create", "--file", jar.toString(), "--manifest", manifest.toString(), "-C", classes, ".");
+        PATHS.forEach(property -> System.setProperty(property, root.toString()));
     }
 
     private static void run(String tool, String... arguments) {
@@ -37,6 +38,6 @@ final class StubReader implements AutoCloseable {
 
     @Override
     public void close() {
-        System.clearProperty(ROOT);
+        PATHS.forEach(System::clearProperty);
     }
 }

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -18,6 +19,9 @@ import java.util.zip.ZipOutputStream;
 
 /** Writes jars anew, without some of what is in them, or with another manifest. */
 final class Jars {
+
+    /** The time that every entry bears, so that the same sources make the same bytes. */
+    static final Instant TIME = Instant.parse("2026-01-01T00:00:00Z");
 
     private Jars() {}
 
@@ -56,7 +60,7 @@ final class Jars {
 
     private static void put(ZipOutputStream zip, String name, byte[] bytes) throws IOException {
         ZipEntry entry = new ZipEntry(name);
-        entry.setTimeLocal(LocalDateTime.ofInstant(Distribution.TIME, ZoneOffset.UTC));
+        entry.setTimeLocal(LocalDateTime.ofInstant(TIME, ZoneOffset.UTC));
         zip.putNextEntry(entry);
         zip.write(bytes);
         zip.closeEntry();

@@ -1,100 +1,118 @@
 package io.synod.distribution;
 
+import io.synod.cli.CompletionCommand;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import org.rocksdb.util.Environment;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
 
 /**
- * The folder {@code lib}: each library once, whoever needs it, and for each service a {@code synod-ROLE.jar} whose manifest lists those
- * that it needs. So {@code java -jar} runs it, and libraries that another version left in the folder do not matter.
+ * Lays out the programs in {@code target/programs}. A checkout runs them from there, and the archives are packed from there.
+ *
+ * <p>
+ * The folder {@code lib} has each library once. For each program it has a {@code synod-NAME.jar} whose manifest lists the libraries that
+ * the program needs. So {@code java -jar} runs the program, and libraries that another version left in the folder do not matter.
  */
-final class Programs {
+public final class Programs {
 
     private static final List<String> SERVICES = List.of("acceptor", "proposer", "learner", "client", "replica");
     private static final String LIBRARIES = "BOOT-INF/lib/";
-    /** Unpacks the executable jar, which is not here. */
+    /** This library only unpacks an executable jar, and the layout has no such jar. */
     private static final String UNPACKER = "spring-boot-jarmode-tools";
-    private static final String STORAGE_ENGINE = "lib/rocksdbjni";
 
-    private final Path root;
-    private final String version;
-    private final Content content;
-    /** The checksums of the libraries, by name. */
-    private final Map<String, Long> known = new HashMap<>();
+    private final Path lib;
+    /** The checksums of the libraries in {@link #lib}, by name. */
+    private final Map<String, Long> checksums = new HashMap<>();
 
-    private Programs(Path root, String version, Content content) {
-        this.root = root;
-        this.version = version;
-        this.content = content;
+    private Programs(Path lib) {
+        this.lib = lib;
     }
 
-    /** Adds the programs that the build of the project under {@code root} has packaged. */
-    static void add(Path root, String version, Content content) throws IOException {
-        Programs programs = new Programs(root, version, content);
-        for (String role : SERVICES) {
-            programs.addService(role);
-        }
-        programs.addSimulation();
-    }
-
-    private void addService(String role) throws IOException {
-        String module = "synod-" + role + "-service-";
-        Path packaged = root.resolve(role + "-service/target").resolve(module + version + "-exec.jar");
-        try (JarFile jar = new JarFile(packaged.toFile())) {
-            String mainClass = jar.getManifest().getMainAttributes().getValue("Start-Class");
-            Jars.program(Path.of(packaged + ".original"), content.newFile("lib/synod-" + role + ".jar"), mainClass,
-                    addLibraries(jar));
-        }
-    }
-
-    private List<String> addLibraries(JarFile jar) throws IOException {
-        List<String> names = new ArrayList<>();
-        for (JarEntry entry : jar.stream().filter(entry -> isLibrary(entry.getName())).toList()) {
-            String name = entry.getName().substring(LIBRARIES.length());
-            names.add(name);
-            Long same = known.putIfAbsent(name, entry.getCrc());
-            if (same == null) {
-                try (InputStream library = jar.getInputStream(entry)) {
-                    Files.copy(library, content.newFile("lib/" + name));
-                }
-            } else if (same != entry.getCrc()) {
-                throw new IllegalStateException(
-                        "services were packaged with different libraries of the name " + name + "; build all of them");
+    /**
+     * Lays out what the build has packaged. The class path of this process must have the command line and the tools as jars.
+     *
+     * @param args the root of the project, its version, and the folder to make
+     */
+    public static void main(String[] args) throws IOException {
+        Path root = Path.of(args[0]);
+        String version = args[1];
+        Folders.replace(Path.of(args[2]), folder -> {
+            Programs programs = new Programs(Files.createDirectory(folder.resolve("lib")));
+            for (String role : SERVICES) {
+                programs.addService(role,
+                        root.resolve(role + "-service/target/synod-" + role + "-service-" + version + "-exec.jar"));
             }
+            programs.addProgram("cli", version);
+            programs.addProgram("simulation", version);
+            // The command line loads the torture, which needs no other libraries than the command line has.
+            Files.copy(onClassPath("synod-torture-" + version + ".jar"), folder.resolve("lib/synod-torture.jar"));
+            Files.copy(root.resolve("cli/src/main/resources/io/synod/cli/cluster/service.options"),
+                    folder.resolve("lib/service.options"));
+            Files.writeString(Files.createDirectory(folder.resolve("completion")).resolve("synod.bash"),
+                    CompletionCommand.script());
+        });
+    }
+
+    private void addService(String role, Path packaged) throws IOException {
+        try (JarFile jar = new JarFile(packaged.toFile())) {
+            List<String> names = new ArrayList<>();
+            for (JarEntry entry : jar.stream().filter(entry -> isLibrary(entry.getName())).toList()) {
+                String name = entry.getName().substring(LIBRARIES.length());
+                names.add(name);
+                addLibrary(name, entry.getCrc(), jar.getInputStream(entry));
+            }
+            names.sort(null);
+            Jars.program(Path.of(packaged + ".original"), lib.resolve("synod-" + role + ".jar"),
+                    jar.getManifest().getMainAttributes().getValue("Start-Class"), names);
         }
-        names.sort(null);
-        return names;
     }
 
     private static boolean isLibrary(String name) {
         return name.startsWith(LIBRARIES) && name.endsWith(".jar") && !name.startsWith(LIBRARIES + UNPACKER);
     }
 
-    /** It has a class path of its own, without Spring. */
-    private void addSimulation() throws IOException {
-        List<String> libraries = content.files().keySet().stream().map(name -> name.substring("lib/".length()))
-                .filter(name -> name.startsWith("synod-common-") || name.startsWith("picocli-")).toList();
-        Jars.program(root.resolve("tools/simulation/target/synod-simulation-" + version + ".jar"),
-                content.newFile("lib/synod-simulation.jar"), "io.synod.simulation.SimulateCommand", libraries);
-    }
-
-    /** Leaves of the storage engine's native libraries only that for the platform of this build. */
-    static void keepThisPlatform(Content content) throws IOException {
-        String native_ = Environment.getJniLibraryFileName("rocksdb");
-        for (String name : List.copyOf(content.files().keySet())) {
-            if (name.startsWith(STORAGE_ENGINE)) {
-                Path whole = content.file(name);
-                Jars.part(whole, content.newFile(name),
-                        entry -> !entry.startsWith("librocksdbjni") || entry.equals(native_));
+    /** Adds a program whose manifest names its libraries already. Its jar bears the time of this build, which the script looks at. */
+    private void addProgram(String program, String version) throws IOException {
+        Path packaged = onClassPath("synod-" + program + "-" + version + ".jar");
+        try (JarFile jar = new JarFile(packaged.toFile())) {
+            for (String name : jar.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH).split(" ")) {
+                Path library = onClassPath(name);
+                CRC32 checksum = new CRC32();
+                checksum.update(Files.readAllBytes(library));
+                addLibrary(name, checksum.getValue(), Files.newInputStream(library));
             }
         }
+        Files.write(lib.resolve("synod-" + program + ".jar"), Files.readAllBytes(packaged));
+    }
+
+    /** A library always bears the same time, because the JVM refuses a cache of classes once the time of one of its jars changes. */
+    private void addLibrary(String name, long checksum, InputStream content) throws IOException {
+        try (content) {
+            Long known = checksums.putIfAbsent(name, checksum);
+            if (known == null) {
+                Files.copy(content, lib.resolve(name));
+                Files.setLastModifiedTime(lib.resolve(name), FileTime.from(Jars.TIME));
+            } else if (known != checksum) {
+                throw new IOException(
+                        "programs were packaged with different libraries of the name " + name + "; build all of them");
+            }
+        }
+    }
+
+    private static Path onClassPath(String name) throws IOException {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of)
+                .filter(jar -> jar.endsWith(name)).findFirst()
+                .orElseThrow(() -> new IOException(name + " is not among the dependencies of the distribution"));
     }
 }

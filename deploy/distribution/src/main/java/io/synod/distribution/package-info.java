@@ -1,4 +1,4 @@
-/** Makes, in the build, what is installed: archives with and without a Java runtime, and a package for Debian. */
+/** Prepares the files that a checkout runs and that the archives are packed from. It runs at the end of the build. */
 @NullMarked
 package io.synod.distribution;
 

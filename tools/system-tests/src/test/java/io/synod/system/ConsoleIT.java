@@ -2,7 +2,7 @@ package io.synod.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.cli.torture.DatagramDrop;
+import io.synod.torture.DatagramDrop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.synod.system;
 
-import io.synod.cli.history.History;
 import io.synod.testing.SynodCluster;
+import io.synod.torture.history.History;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.synod.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.cli.history.History;
 import io.synod.testing.SynodCluster;
+import io.synod.torture.history.History;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.synod.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.cli.torture.DatagramDrop;
+import io.synod.torture.DatagramDrop;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

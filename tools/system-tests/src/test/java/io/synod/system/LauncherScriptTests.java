@@ -16,36 +16,33 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the script {@code synod} builds, and how it starts Java: in a checkout made up here, whose Java and Maven only note how they were called. */
 class LauncherScriptTests {
 
-    private static final String MODULES =
-            "acceptor-service proposer-service learner-service client-service replica-service";
-    /** Notes its command line and what its streams are, and unpacks whatever it is asked to. */
+    private static final String LIB = "my synod/deploy/distribution/target/programs/lib/";
+    /** Notes its command line and what its streams are. */
     private static final String JAVA = """
             #!/bin/bash
             echo "LC_ALL=${LC_ALL:-} $*" >> "$NOTES/java"
-            if [[ "$*" == *-Djarmode=tools* ]]; then
-              mkdir -p "${@: -1}"
-            elif [[ "$*" == *SynodCommand* && "$*" != *--help* ]]; then
+            if [[ "$*" == *SynodCommand* && "$*" != *--help* ]]; then
               streams="$(for fd in 0 1 2; do readlink "/proc/$$/fd/$fd"; done)"
               echo "$streams" > "$NOTES/streams"
               { read -r line; } 2> /dev/null && echo "read $line" || echo "nothing to read"
             fi
             """;
-    /** Writes the jars that it is asked for. Where a file says so it stops in the middle of the first. */
+    /** Writes a module's jar, and then the programs. Where a file says so it stops in the middle of the jar. */
     private static final String MAVEN = """
             #!/bin/bash
             echo "$*" >> "$NOTES/maven"
-            for module in $(sed 's/.*-pl \\([^ ]*\\).*/\\1/; s/,/ /g' <<< "$*"); do
-              mkdir -p "$module/target"
-              jar="$module/target/synod-$module-1-exec.jar"
-              printf 'half' > "$jar"
-              if [[ -f "$NOTES/stop" ]]; then touch "$NOTES/stopped"; exec sleep 60; fi
-              printf 'PK\\005\\006%018d' 0 >> "$jar"
-              cp "$jar" "$jar.original"
-            done
+            mkdir -p learner-service/target deploy/distribution/target/programs/lib
+            jar=learner-service/target/synod-learner-service-1-exec.jar
+            printf 'half' > "$jar"
+            if [[ -f "$NOTES/stop" ]]; then touch "$NOTES/stopped"; exec sleep 60; fi
+            printf 'PK\\005\\006%018d' 0 >> "$jar"
+            touch deploy/distribution/target/programs/lib/synod-cli.jar
             """;
 
     @TempDir
@@ -59,9 +56,8 @@ class LauncherScriptTests {
         Files.copy(Path.of("../..", "synod"), root.resolve("synod"));
         Files.createDirectory(root.resolve("docs"));
         Files.copy(Path.of("../..", "docs", "commands.md"), root.resolve("docs/commands.md"));
-        Files.writeString(root.resolve("pom.xml"), "<artifactId>synod-parent</artifactId>\n<version>1</version>\n");
-        for (String module : (MODULES + " common library/client server/spring server/storage server/node cli")
-                .split(" ")) {
+        write(root.resolve("pom.xml"), "", false);
+        for (String module : List.of("common", "server/node", "learner-service")) {
             Files.createDirectories(root.resolve(module).resolve("src/main"));
             write(root.resolve(module).resolve("pom.xml"), "", false);
         }
@@ -129,17 +125,32 @@ class LauncherScriptTests {
     }
 
     @Test
-    void theBuildForAStartIsTheQuickOneOfTheServicesAlone() throws Exception {
+    void theBuildForAStartIsTheQuickOneOfTheProgramsAlone() throws Exception {
         ok("'my synod/synod' up");
 
-        assertThat(notes("maven")).isEqualTo("-o -B -Pquick package -pl " + MODULES.replace(' ', ',') + " -am\n");
+        assertThat(notes("maven"))
+                .isEqualTo("-o -B -Pquick -Dsynod.phase.archive=none package -pl deploy/distribution -am\n");
+        assertThat(notes("java").lines().toList().getLast())
+                .endsWith("-cp " + temporary.resolve(LIB + "synod-cli.jar") + " io.synod.cli.SynodCommand up");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pom.xml, 2", "common/pom.xml, 2", "server/node/src/main/java/New.java, 2",
+            "server/new/src/main/resources/new.yml, 2", "server/node/src/test/java/NewTests.java, 1", "README.md, 1"})
+    void onlyAChangedPomOrMainSourceIsBuilt(String changed, int builds) throws Exception {
+        ok("'my synod/synod' up");
+        Path file = temporary.resolve("my synod").resolve(changed);
+        write(file, "", false);
+        Files.setLastModifiedTime(file, FileTime.from(Instant.now().plusSeconds(5)));
+        ok("'my synod/synod' up");
+        assertThat(notes("maven").lines()).hasSize(builds);
     }
 
     @Test
     void onlyWhatStartsAClusterBuilds() throws Exception {
         Result early = run("'my synod/synod' status");
         assertThat(early.exit()).isEqualTo(1);
-        assertThat(early.err()).contains("client-service is not built", "./synod up");
+        assertThat(early.err()).contains("the programs are not built", "./synod up");
         assertThat(notes("maven")).isEmpty();
         ok("'my synod/synod' up");
         assertThat(notes("maven").lines()).hasSize(1);
@@ -150,7 +161,7 @@ class LauncherScriptTests {
         ok("'my synod/synod' status");
         Result bench = run("'my synod/synod' bench");
         assertThat(bench.exit()).isZero();
-        assertThat(bench.err()).contains("client-service is older than its sources");
+        assertThat(bench.err()).contains("the programs are older than their sources");
         assertThat(notes("maven").lines()).hasSize(1);
         ok("SYNOD_BUILD=auto 'my synod/synod' status");
         ok("'my synod/synod' start acceptor 1");
@@ -158,13 +169,23 @@ class LauncherScriptTests {
         assertThat(notes("maven").lines()).hasSize(3);
     }
 
-    /** After a pull and before a build: of commit 19f5f1d, whose command line was another class. */
+    /** After a pull and before a build. The command line was part of the client-service, and in commit 19f5f1d another class. */
     @Test
     void aClusterOfTheBuildBeforeIsStoppedByItsOwnCommandLine() throws Exception {
-        ok("'my synod/synod' up");
-        write(temporary.resolve("my synod/client-service/target/launch/lib/synod-learner-service-1.jar"), "", false);
+        Path earlier = temporary.resolve("my synod/client-service/target/launch/synod-client-service-1-exec.jar");
+        write(earlier, "", false);
         ok("'my synod/synod' stop");
-        assertThat(notes("java").lines().toList().getLast()).endsWith(" io.synod.client.cli.SynodCommand stop");
+        assertThat(notes("java").lines().toList().getLast()).endsWith(earlier + " io.synod.cli.SynodCommand stop");
+        write(earlier.resolveSibling("lib/synod-learner-service-1.jar"), "", false);
+        ok("'my synod/synod' stop");
+        assertThat(notes("java").lines().toList().getLast())
+                .endsWith(earlier + " io.synod.client.cli.SynodCommand stop");
+        assertThat(run("'my synod/synod' simulate").err()).contains("the programs are not built");
+        assertThat(notes("maven")).isEmpty();
+
+        ok("'my synod/synod' up");
+        ok("'my synod/synod' stop");
+        assertThat(notes("java").lines().toList().getLast()).endsWith("synod-cli.jar io.synod.cli.SynodCommand stop");
     }
 
     @Test
@@ -230,12 +251,12 @@ class LauncherScriptTests {
         assertThat(empty.exit()).isEqualTo(1);
         assertThat(empty.err()).contains("has neither the sources nor the programs");
 
-        write(unpacked.resolve("lib/synod-client.jar"), "", false);
+        write(unpacked.resolve("lib/synod-cli.jar"), "", false);
         ok("ln -s 'un packed/bin/synod' link && SYNOD_BUILD=always ./link up");
         assertThat(notes("maven")).isEmpty();
         assertThat(notes("java").lines().toList().getLast()).contains(
                 "-Dsynod.root=" + unpacked, "-Dsynod.cache=" + temporary.resolve("cache/synod"),
-                "-cp " + unpacked.resolve("lib/synod-client.jar") + " io.synod.cli.SynodCommand up");
+                "-cp " + unpacked.resolve("lib/synod-cli.jar") + " io.synod.cli.SynodCommand up");
 
         write(unpacked.resolve("runtime/bin/java"), "#!/bin/bash\necho \"own $*\"\n", true);
         String own = ok("'un packed/bin/synod' run learner-1 --server.port=1").out();

@@ -2,7 +2,7 @@ package io.synod.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.cli.history.History;
+import io.synod.torture.history.History;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

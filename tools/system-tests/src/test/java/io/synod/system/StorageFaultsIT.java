@@ -2,7 +2,7 @@ package io.synod.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.cli.torture.SmallVolume;
+import io.synod.torture.SmallVolume;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;

@@ -1,0 +1,39 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- The archive that brings a Java runtime, for the platform of this build. -->
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
+  <id>${synod.system}-${synod.processor}</id>
+  <formats>
+    <format>tar.gz</format>
+  </formats>
+  <componentDescriptors>
+    <componentDescriptor>shared.xml</componentDescriptor>
+  </componentDescriptors>
+  <fileSets>
+    <fileSet>
+      <directory>${synod.platform}</directory>
+      <outputDirectory></outputDirectory>
+      <includes>
+        <include>lib/**</include>
+        <include>runtime/**</include>
+      </includes>
+      <excludes>
+        <exclude>runtime/bin/*</exclude>
+        <exclude>runtime/lib/jexec</exclude>
+        <exclude>runtime/lib/jspawnhelper</exclude>
+      </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${synod.platform}</directory>
+      <outputDirectory></outputDirectory>
+      <includes>
+        <include>runtime/bin/*</include>
+        <include>runtime/lib/jexec</include>
+        <include>runtime/lib/jspawnhelper</include>
+      </includes>
+      <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+  </fileSets>
+</assembly>
