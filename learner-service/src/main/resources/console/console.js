@@ -1,18 +1,19 @@
 import { call as ask, onToken } from './access.js';
-import { clientMillis, decideMillis, decidedOf, isBehind, judge, lagOf, leaderOf, withRole } from './judge.js';
 import { Plots } from './plots.js';
 import { Stream } from './stream.js';
 
 const LOOK_MILLIS = 1000;
-/** A latency is shown for so many looks after the last value. */
-const LOOKS_KEPT = 5;
 const $ = (id) => document.getElementById(id);
 const count = (n) => (n == null ? '–' : Math.round(n).toLocaleString());
 const millis = (n) => (n == null ? '–' : `${n < 10 ? n.toFixed(2) : Math.round(n)} ms`);
 const words = (text) => String(text ?? '–').toLowerCase().replaceAll('_', ' ');
 const ballot = (b) => (b && b.round ? `${b.round}.${b.proposerId}` : '–');
 
-const looks = [];
+/** Returns the members that have, or should have, a role. A replica has all three. */
+const withRole = (cluster, role) => cluster.members.filter((m) => m.kind === role || (m.kind === 'replica' && role !== 'client'))
+  .map((m) => ({ ...m, role: m.view?.roles?.[role] }));
+
+let last = null;
 let silentSince = null;
 const plots = new Plots();
 const stream = new Stream();
@@ -46,13 +47,10 @@ function verdict(kind, title, text) {
 function show(cluster, now) {
   const self = cluster.members.find((m) => m.self);
   const learner = self?.view?.roles?.learner;
-  const leader = leaderOf(cluster);
-  const decided = decidedOf(cluster);
-  const last = looks.at(-1);
-  const decide = decideMillis(cluster, looks[0]?.cluster);
-  const client = clientMillis(cluster, looks[0]?.cluster);
-  verdict(...judge(cluster, last?.cluster));
-  document.title = `${$('verdict').querySelector('strong').textContent} Synod ${cluster.name}`;
+  const leader = withRole(cluster, 'proposer').find((p) => p.node === cluster.leader);
+  const { decideMillis: decide, clientMillis: client } = cluster;
+  verdict(cluster.verdict.level, cluster.verdict.title, cluster.verdict.text);
+  document.title = `${cluster.verdict.title} Synod ${cluster.name}`;
   $('name').textContent = `cluster ${cluster.name}`;
   $('as').textContent = `, as ${cluster.self} sees it`;
   $('self').textContent = `This is ${cluster.self} at ${self?.address ?? location.host}. Membership ${cluster.membership}: `
@@ -70,18 +68,17 @@ function show(cluster, now) {
   $('flight').textContent = leader ? count(leader.role.inFlightInstances) : '–';
   $('subscribers').textContent = `${count(cluster.subscribers)} of ${count(cluster.subscribersMax)}`;
   const stored = withRole(cluster, 'acceptor').map((a) => a.role?.storedInstances).filter((n) => n != null);
-  const lags = withRole(cluster, 'learner').map((l) => lagOf(l, decided)).filter((n) => n != null);
+  const lags = withRole(cluster, 'learner').map((l) => l.lag).filter((n) => n != null);
   plots.add(Math.round(Date.now() / 1000), {
     values, instances, decide, client,
     stored: stored.length ? Math.max(...stored) : null, lacking: lags.length ? Math.max(...lags) : null,
   });
-  tables(cluster, decided);
+  tables(cluster);
   doable(cluster, learner);
-  looks.push({ now, cluster, learner });
-  if (looks.length > LOOKS_KEPT) looks.shift();
+  last = { now, learner };
 }
 
-function tables(cluster, decided) {
+function tables(cluster) {
   table('proposers', ['', 'state', 'ballot', 'in flight', 'queued', 'refused'], withRole(cluster, 'proposer'), (p) => ({
     lead: p.role.state === 'LEADER',
     cells: [p.node, words(p.role.state), ballot(p.role.ballot), count(p.role.inFlightInstances), count(p.role.queuedValues),
@@ -93,7 +90,7 @@ function tables(cluster, decided) {
   }));
   table('learners', ['', 'state', 'delivered up to', 'lacks', 'sessions'], withRole(cluster, 'learner'), (l) => ({
     cells: [l.node, words(l.role.state), count(l.role.delivered),
-      isBehind(l, decided) ? ['warn', count(lagOf(l, decided))] : count(lagOf(l, decided)), count(l.role.sessions)],
+      l.behind ? ['warn', count(l.lag)] : count(l.lag), count(l.role.sessions)],
     remark: l.role.detail && ['bad', l.role.detail],
   }));
   table('clients', ['', 'leader it knows', 'decided', 'refused', 'unknown'], withRole(cluster, 'client'), (c) => ({

@@ -22,7 +22,7 @@ final class ClusterNotes {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         for (ServiceState service : services) {
-            service.complaints().forEach(complaint -> lines.add(service.name() + " " + complaint));
+            service.report().complaints().forEach(complaint -> lines.add(service.name() + " " + complaint));
         }
         addUnlessNull(lines, sealing());
         addUnlessNull(lines, trimHeldUp());

@@ -3,21 +3,21 @@ package io.synod.cli.cluster;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.ClusterFile;
-import io.synod.protocol.NodeId;
+import io.synod.health.ClusterReport;
+import io.synod.health.ServiceReport;
+import io.synod.health.Survey;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
+import io.synod.udp.PeerAddress;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What the processes of a cluster say of themselves at a moment.
@@ -45,79 +45,44 @@ record ClusterState(List<ServiceState> services, Quorums quorums, List<ServiceNa
     static ClusterState read(DataDirectory data, ClusterPlan plan, LocalServices http) {
         TreeSet<ServiceName> names = new TreeSet<>(plan.services());
         names.addAll(data.started());
-        List<Supplier<ServiceState>> asked = new ArrayList<>();
+        Map<ServiceName, ServiceProcess> living = new TreeMap<>();
         for (ServiceName name : names) {
             ServiceProcess process = data.living(name);
-            asked.add(() -> process == null ? ServiceState.of(name, null, false, null)
-                    : http.state(plan.httpPort(name), (ready, view) -> ServiceState.of(name, process, ready, view)));
+            if (process != null) {
+                living.put(name, process);
+            }
         }
-        return of(atOnce(asked), plan.quorums());
+        Iterator<Survey.Answer<JsonNode>> answers = http
+                .survey(living.keySet().stream().map(name -> LocalServices.here(plan.httpPort(name))).toList())
+                .iterator();
+        List<ServiceState> services = new ArrayList<>();
+        for (ServiceName name : names) {
+            ServiceProcess process = living.get(name);
+            services.add(process == null ? ServiceState.of(name, null, false, null)
+                    : ServiceState.of(name, process, answers.next()));
+        }
+        return of(services, plan.quorums());
     }
 
-    /** Asks all that a file names, wherever they run. */
+    /** Asks all processes that a file names, wherever they run. */
     static ClusterState read(ClusterFile cluster, LocalServices http) {
-        TreeMap<ServiceName, NodeId> nodes = new TreeMap<>();
+        Map<ServiceName, PeerAddress> addresses = new TreeMap<>();
         cluster.addresses().addresses().keySet()
-                .forEach(node -> nodes.put(new ServiceName(node.type(), node.id()), node));
-        List<Supplier<ServiceState>> asked = new ArrayList<>();
-        nodes.forEach((name, node) -> asked.add(
-                () -> http.state(cluster.http(node), (ready, view) -> ServiceState.elsewhere(name, ready, view))));
-        return of(atOnce(asked), cluster.quorums());
+                .forEach(node -> addresses.put(new ServiceName(node.type(), node.id()), cluster.http(node)));
+        Iterator<Survey.Answer<JsonNode>> answers = http.survey(List.copyOf(addresses.values())).iterator();
+        List<ServiceState> services = new ArrayList<>();
+        addresses.keySet().forEach(name -> services.add(ServiceState.elsewhere(name, answers.next())));
+        return of(services, cluster.quorums());
     }
 
-    /** Asks side by side, so that those that do not answer cost the time of one. */
-    private static List<ServiceState> atOnce(List<Supplier<ServiceState>> asked) {
-        List<ServiceState> states = new ArrayList<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<ServiceState>> answers = new ArrayList<>();
-            asked.forEach(question -> answers.add(threads.submit(question::get)));
-            for (Future<ServiceState> answer : answers) {
-                states.add(answer.get());
-            }
-            return states;
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeException failure) {
-                throw failure;
-            }
-            throw new IllegalStateException(e);
-        } catch (InterruptedException _) {
-            throw LocalCluster.interrupted();
-        }
+    /** Returns what the members say of their health. */
+    ClusterReport report() {
+        return new ClusterReport(services.stream().map(ServiceState::report).toList(), quorums);
     }
 
-    /** Returns the process that leads: of several that say so, as for a moment after a pause, the last elected; null if none does. */
-    @Nullable
-    ServiceState leader() {
-        return services.stream().filter(ServiceState::isLeader).max(Comparator.comparingLong(ServiceState::round))
-                .orElse(null);
-    }
-
-    /** Returns the processes with a role other than a client's. */
+    /** Returns the members with a role. */
     List<ServiceState> with(RoleType role) {
-        return services.stream().filter(service -> service.hosts(role)).toList();
-    }
-
-    /** Returns whether a proposer leads and takes values, and enough acceptors vote and have room for them. */
-    boolean takesValues() {
-        ServiceState leader = leader();
-        return leader != null && leader.leads() && !leader.refusesForRoom()
-                && with(RoleType.ACCEPTOR).stream().filter(ServiceState::votes).count() >= quorums.phase2();
-    }
-
-    /**
-     * Whether so many acceptors lost what they knew that the others can neither decide nor bring them back. One that does not answer counts
-     * as one that has everything.
-     */
-    boolean isQuorumLost() {
-        List<ServiceState> acceptors = with(RoleType.ACCEPTOR);
-        long intact = acceptors.stream().filter(acceptor -> !acceptor.hasLostData()).count();
-        // Who leads needs no promises from the present members, and can still replace one.
-        return intact < (leader() == null ? neededToGoOn() : quorums.phase2());
-    }
-
-    /** So many acceptors with their data choose a leader, decide, and bring back one that lost it. */
-    int neededToGoOn() {
-        return Math.max(quorums.phase1(), quorums.phase2());
+        return services.stream().filter(service -> service.report().hosts(role)).toList();
     }
 
     /**
@@ -133,24 +98,15 @@ record ClusterState(List<ServiceState> services, Quorums quorums, List<ServiceNa
         });
     }
 
-    boolean anyRuns() {
-        return services.stream().anyMatch(ServiceState::runs);
-    }
-
-    /** Returns whether all run and do what they are there for, under a leader. */
-    boolean isHealthy() {
-        return takesValues() && services.stream().allMatch(ServiceState::isHealthy);
-    }
-
-    /** Returns the last instance that anyone knows to be decided. */
+    /** Returns the highest instance up to which some process knows all to be decided. */
     long decided() {
         return services.stream().mapToLong(ServiceState::instance).max().orElse(0);
     }
 
     /** Returns the proposer that a process takes for the leader; -1 if that one does not say that it leads. */
     int leaderOf(ServiceState service) {
-        ServiceState leader = leader();
-        return leader != null && leader.name().id() == service.leader() ? leader.name().id() : -1;
+        ServiceReport leader = report().leader();
+        return leader != null && leader.id() == service.leader() ? leader.id() : -1;
     }
 
     /** What should be said beside the table, a sentence each. */
@@ -164,13 +120,13 @@ record ClusterState(List<ServiceState> services, Quorums quorums, List<ServiceNa
 
     /** Prints a line for each process, and below the table what is wrong with any. */
     void print(PrintWriter out) {
-        long decided = decided();
+        ClusterReport report = report();
         TextTable table = new TextTable("ROLE", "ID", "PID", "STATE", "LEADER", "INSTANCE", "STORED", "TRIMMED", "LAG");
         for (ServiceState service : services) {
             ServiceProcess process = service.process();
             table.row(service.name().type(), service.name().id(), process == null ? "-" : process.pid(), service.word(),
                     orDash(leaderOf(service)), orDash(service.instance()), orDash(service.stored()),
-                    orDash(service.trimmed()), orDash(service.lag(decided)));
+                    orDash(service.trimmed()), orDash(report.lag(service.report())));
         }
         table.print(out);
         notes().forEach(out::println);

@@ -116,7 +116,7 @@ final class Demo {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(STEP_SECONDS_MAX);
         do {
             for (ServiceState service : ClusterState.read(data, plan, http).services()) {
-                if (service.leads() && !service.name().equals(not)) {
+                if (service.report().leads() && !service.name().equals(not)) {
                     return service.name();
                 }
             }

@@ -259,7 +259,7 @@ public final class OwnCluster implements AutoCloseable {
     }
 
     private boolean doesItsPart(ServiceName member) {
-        return member.type() != NodeType.ACCEPTOR || state(member).votes();
+        return member.type() != NodeType.ACCEPTOR || state(member).report().votes();
     }
 
     /** Returns the answer of a process at a path of its HTTP port; null if there is none, or no good one. */
@@ -271,7 +271,7 @@ public final class OwnCluster implements AutoCloseable {
     /** Returns the process whose proposer leads; null if none says so. */
     public @Nullable ServiceName leader() {
         for (ServiceName service : services()) {
-            if (service.type() == NodeType.PROPOSER && state(service).leads()) {
+            if (service.type() == NodeType.PROPOSER && state(service).report().leads()) {
                 return service;
             }
         }
@@ -285,7 +285,7 @@ public final class OwnCluster implements AutoCloseable {
 
     /** Returns why the loop of a process failed; empty if it did not, or does not say so. */
     public String loopFailure(ServiceName service) {
-        return state(service).loopFailure();
+        return state(service).report().loopFailure();
     }
 
     private ServiceState state(ServiceName service) {
@@ -298,12 +298,12 @@ public final class OwnCluster implements AutoCloseable {
     public List<String> complaints() {
         List<String> complaints = new ArrayList<>();
         ClusterState state = ClusterState.read(data, plan, http);
-        if (!state.takesValues()) {
+        if (!state.report().takesValues()) {
             complaints.add("no proposer leads");
         }
         for (ServiceState service : state.services()) {
-            service.complaints().forEach(complaint -> complaints.add(service.name() + " " + complaint));
-            if (service.process() == null || !service.ready()) {
+            service.report().complaints().forEach(complaint -> complaints.add(service.name() + " " + complaint));
+            if (service.process() == null || !service.report().ready()) {
                 complaints.add(service.name() + " " + service.word());
             }
         }

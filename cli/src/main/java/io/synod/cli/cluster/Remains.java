@@ -57,8 +57,8 @@ record Remains(ClusterState state, List<Integer> lostAcceptors, List<Integer> lo
                     + ", and may have what was decided: ./synod up starts what is down; --lost " + ids(unheard)
                     + " says that the data is lost");
         }
-        long left = claimed.stream().filter(acceptor -> !acceptor.hasLostData()).count();
-        if (left >= state.neededToGoOn()) {
+        long left = claimed.stream().filter(acceptor -> !acceptor.report().hasLostData()).count();
+        if (left >= state.report().neededToGoOn()) {
             throw new CommandFailure(ExitStatus.REFUSED, left + " of " + acceptors.size()
                     + " acceptors have what was decided, which is enough: ./synod status says what to do");
         }

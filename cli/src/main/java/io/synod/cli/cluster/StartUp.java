@@ -162,12 +162,12 @@ final class StartUp {
             }
             List<ServiceState> all = now.with(RoleType.ACCEPTOR);
             List<ServiceState> silent = all.stream()
-                    .filter(service -> acceptors.contains(service.name()) && !service.votes()).toList();
+                    .filter(service -> acceptors.contains(service.name()) && !service.report().votes()).toList();
             boolean lacksOthers = !all.stream().allMatch(ServiceState::runs);
-            if (silent.stream().allMatch(ServiceState::staysOut) || seconds() > secondsMax
+            if (silent.stream().allMatch(service -> service.report().staysOut()) || seconds() > secondsMax
                     || lacksOthers && System.nanoTime() - settledNanos > 0) {
                 progress.clear();
-                return sayWhy(silent, lacksOthers, now.isQuorumLost());
+                return sayWhy(silent, lacksOthers, now.report().isQuorumLost());
             }
             progress.state("%6.1f s  waiting for the vote of %s".formatted(seconds(),
                     join(silent.stream().map(ServiceState::name).toList())));
@@ -179,11 +179,11 @@ final class StartUp {
     private List<String> sayWhy(List<ServiceState> silent, boolean lacksOthers, boolean quorumLost) {
         List<String> faults = new ArrayList<>();
         for (ServiceState service : silent) {
-            String why = Verdict.whyNoVotes(service);
-            if (lacksOthers && service.isForming()) {
+            String why = service.report().whyNoVotes();
+            if (lacksOthers && service.report().isForming()) {
                 progress.line(service.name() + " votes when all acceptors have been started: " + why);
             } else {
-                faults.add(service.name() + " does not vote: " + why + (!service.mayRejoin() ? ""
+                faults.add(service.name() + " does not vote: " + why + (!service.report().mayRejoin() ? ""
                         : quorumLost ? "; too many lost their data, so only ./synod recover helps"
                                 : "; ./synod rejoin acceptor " + service.name().id() + " brings it back"));
             }
@@ -209,7 +209,7 @@ final class StartUp {
 
     /** Returns whether the cluster takes values now. */
     boolean takesValues() {
-        return ClusterState.read(data, plan, http).takesValues();
+        return ClusterState.read(data, plan, http).report().takesValues();
     }
 
     private double seconds() {

@@ -6,6 +6,7 @@ import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.Ranges;
+import io.synod.health.Verdict;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -78,15 +79,15 @@ public final class StatusCommand implements Callable<Integer> {
         }
         ClusterState before = look.get();
         ClusterState now = before;
-        if (before.takesValues()) {
+        if (before.report().takesValues()) {
             LocalCluster.pause(BETWEEN_LOOKS.toMillis());
             now = look.get();
         }
         print(now, before, spec.commandLine().getOut());
-        if (!now.anyRuns()) {
+        if (!now.report().anyRuns()) {
             return ExitStatus.UNREACHABLE.code();
         }
-        return (now.isHealthy() ? ExitStatus.OK : ExitStatus.FAILED).code();
+        return (now.report().isHealthy() ? ExitStatus.OK : ExitStatus.FAILED).code();
     }
 
     /** Returns what looks at the cluster that the options name. */
@@ -110,10 +111,10 @@ public final class StatusCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         try {
             ClusterState state = look().get();
-            Verdict verdict = Verdict.of(state, null);
+            Verdict verdict = Verdict.of(state.report(), null);
             out.println(format == OutputFormat.JSON ? StatusJson.of(state, verdict, null) : verdict);
             out.flush();
-            return state.takesValues() ? ExitStatus.OK : ExitStatus.FAILED;
+            return state.report().takesValues() ? ExitStatus.OK : ExitStatus.FAILED;
         } catch (CommandFailure e) {
             // That no cluster was started here is an answer too.
             throw e.status() == ExitStatus.UNREACHABLE ? new CommandFailure(ExitStatus.FAILED, "" + e.getMessage(), e)
@@ -149,7 +150,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private void print(ClusterState now, @Nullable ClusterState before, PrintWriter out) {
-        Verdict verdict = Verdict.of(now, before);
+        Verdict verdict = Verdict.of(now.report(), before == null ? null : before.report());
         Throughput throughput = before == null ? null : Throughput.between(before, now);
         if (format == OutputFormat.JSON) {
             out.println(StatusJson.of(now, verdict, throughput));

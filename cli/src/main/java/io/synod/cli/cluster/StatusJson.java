@@ -1,6 +1,7 @@
 package io.synod.cli.cluster;
 
-import java.util.Locale;
+import io.synod.health.ClusterReport;
+import io.synod.health.Verdict;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -13,11 +14,11 @@ final class StatusJson {
 
     static String of(ClusterState state, Verdict verdict, @Nullable Throughput throughput) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        json.putObject("verdict").put("level", verdict.level().name().toLowerCase(Locale.ROOT))
+        json.putObject("verdict").put("level", verdict.level().label())
                 .put("title", verdict.title()).put("text", verdict.text());
-        ServiceState leader = state.leader();
-        json.put("takesValues", state.takesValues()).put("healthy", state.isHealthy())
-                .put("leader", leader == null ? null : leader.name().toString())
+        ClusterReport report = state.report();
+        json.put("takesValues", report.takesValues()).put("healthy", report.isHealthy())
+                .put("leader", report.leaderName())
                 .put("valuesPerSecond", throughput == null ? null : (Long) Math.round(throughput.valuesPerSecond()))
                 .put("instancesPerSecond",
                         throughput == null ? null : (Long) Math.round(throughput.instancesPerSecond()));
@@ -32,10 +33,10 @@ final class StatusJson {
         ServiceProcess process = service.process();
         json.put("name", service.name().toString()).put("role", service.name().type().label())
                 .put("id", service.name().id()).put("pid", process == null ? null : (Long) process.pid())
-                .put("state", service.word()).put("healthy", service.isHealthy())
+                .put("state", service.word()).put("healthy", service.report().isHealthy())
                 .put("leader", known(state.leaderOf(service))).put("instance", known(service.instance()))
                 .put("stored", known(service.stored())).put("trimmed", known(service.trimmed()))
-                .put("lag", known(service.lag(state.decided())));
+                .put("lag", known(state.report().lag(service.report())));
     }
 
     private static @Nullable Long known(long value) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.cli.shared.CommandFailure;
+import io.synod.health.Verdict;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import java.io.PrintWriter;
@@ -33,10 +34,20 @@ class ClusterStateTests {
 
     @Test
     void aClusterIsHealthyWhenAllWorkUnderALeader() {
-        assertThat(state(acceptor, leader, learner).isHealthy()).isTrue();
-        assertThat(state(acceptor, learner).isHealthy()).isFalse();
-        assertThat(state(acceptor, leader, learner, out).isHealthy()).isFalse();
-        assertThat(state(acceptor, leader, learner, down).isHealthy()).isFalse();
+        assertThat(state(acceptor, leader, learner).report().isHealthy()).isTrue();
+        assertThat(state(acceptor, learner).report().isHealthy()).isFalse();
+        assertThat(state(acceptor, leader, learner, out).report().isHealthy()).isFalse();
+        assertThat(state(acceptor, leader, learner, down).report().isHealthy()).isFalse();
+    }
+
+    @Test
+    void theVerdictSaysWhetherAProcessIsDownStartingOrSilent() {
+        ServiceState starting = ServiceState.of(new ServiceName(NodeType.LEARNER, 0),
+                new ServiceProcess(43, "token", Instant.now()), false, null);
+        ServiceState silent = ServiceState.of(new ServiceName(NodeType.LEARNER, 1), PROCESS, false, null);
+        assertThat(Verdict.of(state(acceptor, leader, starting, silent, down).report(), null)).hasToString(
+                "Working, not complete. learner-0 is starting; learner-1 does not answer; client-0 is down."
+                        + " ./synod up starts what is down.");
     }
 
     /** It would answer nobody, and its store could not be given back to the version that it had. */
@@ -55,9 +66,9 @@ class ClusterStateTests {
     void aLeaderThatStillRecoversTakesNoValues() {
         ServiceState recovering = service(NodeType.PROPOSER, """
                 {"roles": {"proposer": {"state": "LEADER", "recovering": true}}}""");
-        assertThat(state(acceptor, recovering).takesValues()).isFalse();
-        assertThat(state(acceptor, leader).takesValues()).isTrue();
-        assertThat(state(out, leader).takesValues()).isFalse();
+        assertThat(state(acceptor, recovering).report().takesValues()).isFalse();
+        assertThat(state(acceptor, leader).report().takesValues()).isTrue();
+        assertThat(state(out, leader).report().takesValues()).isFalse();
     }
 
     @Test
@@ -93,7 +104,7 @@ class ClusterStateTests {
         state(leader, idle).print(new PrintWriter(text));
         assertThat(text.toString().lines()).last()
                 .isEqualTo("client     0   42  idle         -         -       -        -    -");
-        assertThat(idle.isHealthy()).isTrue();
+        assertThat(idle.report().isHealthy()).isTrue();
     }
 
     @Test
@@ -157,15 +168,15 @@ class ClusterStateTests {
     void keysThatCannotBeReadAreToldOf() {
         ServiceState stuck = service(NodeType.ACCEPTOR,
                 "{\"transport\": {\"keys\": {\"sending\": 1, \"problem\": \"k: it cannot be read\"}}}");
-        assertThat(stuck.complaints()).containsExactly("has other keys than its file: k: it cannot be read");
+        assertThat(stuck.report().complaints()).containsExactly("has other keys than its file: k: it cannot be read");
     }
 
     @Test
     void aStoppedLearnerSaysWhy() {
         ServiceState stopped = service(NodeType.LEARNER, """
                 {"roles": {"learner": {"state": "BELOW_TRIM", "detail": "instance 5 is trimmed"}}}""");
-        assertThat(stopped.isHealthy()).isFalse();
-        assertThat(stopped.complaints()).containsExactly("below trim: instance 5 is trimmed");
+        assertThat(stopped.report().isHealthy()).isFalse();
+        assertThat(stopped.report().complaints()).containsExactly("below trim: instance 5 is trimmed");
     }
 
     @Test

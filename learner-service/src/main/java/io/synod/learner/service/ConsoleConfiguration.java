@@ -17,6 +17,10 @@ import io.synod.udp.PeerDirectory;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -32,6 +36,8 @@ public class ConsoleConfiguration implements WebMvcConfigurer {
 
     /** The version that the build has, of which one file is served. */
     private static final String PLOTS = "classpath:/META-INF/resources/webjars/uplot/1.6.24/dist/";
+    /** The probe answers these with status 503. */
+    private static final Set<Status> NOT_READY = Set.of(Status.DOWN, Status.OUT_OF_SERVICE);
 
     @Bean
     ClusterController clusterController(
@@ -43,16 +49,25 @@ public class ConsoleConfiguration implements WebMvcConfigurer {
             PeerDirectory peers,
             IdsAsText ids,
             ServiceCalls calls,
-            Subscribers subscribers) {
+            Subscribers subscribers,
+            ObjectProvider<HealthEndpoint> health) {
         PaxosProperties.Learner learner = properties.learner();
         NodeId self = identity.nodeId();
-        ClusterView view =
-                new ClusterView(() -> addresses(node, peers), self, () -> ids.get().valueToTree(endpoint.paxos()),
-                        ClientServices.parse(learner.clientServices()), calls);
+        ClusterView view = new ClusterView(
+                new ClusterView.Self(self, () -> ids.get().valueToTree(endpoint.paxos()), () -> isReady(health)),
+                () -> addresses(node, peers), () -> node.memberships().newest().quorums(),
+                ClientServices.parse(learner.clientServices()), calls, System::nanoTime);
         ClusterController.Abilities abilities = new ClusterController.Abilities(
                 learner.mayTrim(), learner.clientServices().size(), subscribers.max());
         return new ClusterController(view, description.cluster().name(), () -> node.memberships().newest(),
                 self.toString(), abilities, subscribers::count);
+    }
+
+    /** A service whose configuration has switched the readiness probe off counts as ready. */
+    private static boolean isReady(ObjectProvider<HealthEndpoint> health) {
+        HealthEndpoint endpoint = health.getIfAvailable();
+        HealthDescriptor readiness = endpoint == null ? null : endpoint.healthForPath("readiness");
+        return readiness == null || !NOT_READY.contains(readiness.getStatus());
     }
 
     private static Map<NodeId, PeerAddress> addresses(Node node, PeerDirectory peers) {

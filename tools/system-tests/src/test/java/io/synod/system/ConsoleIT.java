@@ -209,7 +209,7 @@ class ConsoleIT {
         cluster.kill(other);
         cluster.kill(leader);
         verdict(browser, "No leader.");
-        assertThat(browser.text("#verdict")).contains("No proposer runs");
+        assertThat(browser.text("#verdict")).contains("No proposer runs", "proposer-0", "proposer-1");
         picture(browser, "no-leader");
         cluster.synod().run("start", "proposer", "2").requireOk();
         verdict(browser, "Healthy.");

@@ -1,9 +1,11 @@
 package io.synod.learner.service.console;
 
+import io.synod.health.Verdict;
 import io.synod.protocol.membership.Membership;
 import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -24,6 +26,10 @@ public final class ClusterController {
      * @param subscribersMax how many may
      * @param membership counts the changes of members; 0 before the log is formed
      * @param members everyone that belongs to it, and the configured client-services
+     * @param verdict how the cluster is
+     * @param leader the member that leads; null if none does
+     * @param decideMillis see {@link Latencies#decideMillis}
+     * @param clientMillis see {@link Latencies#clientMillis}
      */
     record Cluster(
             String name,
@@ -35,7 +41,14 @@ public final class ClusterController {
             int subscribers,
             int subscribersMax,
             int membership,
-            List<ClusterView.Member> members) {}
+            List<ClusterView.Member> members,
+            VerdictJson verdict,
+            @Nullable String leader,
+            @Nullable Double decideMillis,
+            @Nullable Double clientMillis) {}
+
+    /** A verdict in the form that {@code synod status} gives it too, with the level in lower case. */
+    record VerdictJson(String level, String title, String text) {}
 
     private final ClusterView view;
     private final String name;
@@ -65,8 +78,10 @@ public final class ClusterController {
     }
 
     @GetMapping("/api/cluster")
-    Cluster cluster() {
+    Cluster cluster() throws InterruptedException {
         Membership present = membership.get();
+        ClusterView.Look look = view.look();
+        Verdict verdict = look.verdict();
         return new Cluster(
                 name,
                 self,
@@ -77,6 +92,10 @@ public final class ClusterController {
                 subscribers.getAsInt(),
                 abilities.subscribersMax(),
                 present.number(),
-                view.members());
+                look.members(),
+                new VerdictJson(verdict.level().label(), verdict.title(), verdict.text()),
+                look.report().leaderName(),
+                look.decideMillis(),
+                look.clientMillis());
     }
 }

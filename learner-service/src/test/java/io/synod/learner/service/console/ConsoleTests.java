@@ -56,7 +56,7 @@ class ConsoleTests {
         Set<String> seen = new TreeSet<>();
         look("/", seen);
         look("/api.html", seen);
-        assertThat(seen).contains("/console/console.js", "/console/judge.js", "/console/plots.js",
+        assertThat(seen).contains("/console/console.js", "/console/plots.js",
                 "/console/stream.js", "/console/lib/uPlot.iife.min.js", "/console/lib/uPlot.min.css", "/openapi.json",
                 "/console/api.js", "/actuator/prometheus");
     }
@@ -92,6 +92,11 @@ class ConsoleTests {
         assertThat(cluster.path("members")).hasSize(5);
         assertThat(cluster.path("members").path(4).path("view").path("roles").path("learner").path("state").asString())
                 .isEqualTo("CURRENT");
+        assertThat(cluster.at("/verdict/level").asString()).isEqualTo("bad");
+        assertThat(cluster.at("/verdict/title").asString()).isEqualTo("No quorum.");
+        assertThat(cluster.at("/verdict/text").asString()).contains("acceptor-0 does not run, or cannot be reached");
+        assertThat(new JsonMapper().readTree(get("/openapi.json").body()).at("/components/schemas/Cluster/properties")
+                .propertyNames()).isSubsetOf(cluster.propertyNames()).contains("verdict");
     }
 
     @Test

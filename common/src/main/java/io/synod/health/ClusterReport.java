@@ -1,0 +1,88 @@
+package io.synod.health;
+
+import io.synod.protocol.Quorums;
+import io.synod.protocol.RoleType;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the services of a cluster say of their health at one moment. Any thread may use a report.
+ *
+ * @param services the members and the client-services, in the order in which sentences name them
+ * @param quorums how many acceptors must vote
+ */
+public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
+
+    /** A learner that lacks more instances than this is behind. */
+    private static final int LAG_INSTANCES_MAX = 2_000;
+
+    /** Returns the members with a role. */
+    public List<ServiceReport> with(RoleType role) {
+        return services.stream().filter(service -> service.hosts(role)).toList();
+    }
+
+    /**
+     * Returns the service that leads; null if none does. After a pause two may say so for a moment, and then the one
+     * that was elected last counts.
+     */
+    public @Nullable ServiceReport leader() {
+        return services.stream().filter(ServiceReport::isLeader).max(Comparator.comparingLong(ServiceReport::round))
+                .orElse(null);
+    }
+
+    /** Returns the name of the {@link #leader}; null if no service leads. */
+    public @Nullable String leaderName() {
+        ServiceReport leader = leader();
+        return leader == null ? null : leader.name();
+    }
+
+    /** Returns whether any service runs. */
+    public boolean anyRuns() {
+        return services.stream().anyMatch(ServiceReport::runs);
+    }
+
+    /** Returns whether a proposer leads and takes values, and enough acceptors vote and have room for them. */
+    public boolean takesValues() {
+        ServiceReport leader = leader();
+        return leader != null && leader.leads() && !leader.refusesForRoom() && voting() >= quorums.phase2();
+    }
+
+    /** Returns whether the cluster takes values and every service is healthy. A learner may be behind meanwhile. */
+    public boolean isHealthy() {
+        return takesValues() && services.stream().allMatch(ServiceReport::isHealthy);
+    }
+
+    long voting() {
+        return with(RoleType.ACCEPTOR).stream().filter(ServiceReport::votes).count();
+    }
+
+    /**
+     * Returns whether so many acceptors lost their data that the others can neither decide nor bring them back. An
+     * acceptor that does not answer counts as one that has its data.
+     */
+    public boolean isQuorumLost() {
+        long intact = with(RoleType.ACCEPTOR).stream().filter(acceptor -> !acceptor.hasLostData()).count();
+        // A leader needs no promises from the present members, so it can still replace one.
+        return intact < (leader() == null ? neededToGoOn() : quorums.phase2());
+    }
+
+    /** Returns how many acceptors with their data it takes to elect a leader, to decide, and to bring another back. */
+    public int neededToGoOn() {
+        return Math.max(quorums.phase1(), quorums.phase2());
+    }
+
+    /**
+     * Returns how many instances a service's learner lacks of the highest that any service knows to be decided; -1
+     * without a learner that follows the log.
+     */
+    public long lag(ServiceReport service) {
+        long decided = services.stream().mapToLong(ServiceReport::highestDecided).max().orElse(0);
+        return service.delivered() < 0 ? -1 : Math.max(0, decided - service.delivered());
+    }
+
+    /** Returns whether a service is a learner that lacks so many instances that the verdict says so. */
+    public boolean isBehind(ServiceReport service) {
+        return service.hosts(RoleType.LEARNER) && lag(service) > LAG_INSTANCES_MAX;
+    }
+}

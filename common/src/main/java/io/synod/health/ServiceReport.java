@@ -1,0 +1,215 @@
+package io.synod.health;
+
+import io.synod.protocol.NodeType;
+import io.synod.protocol.RoleType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one service says of its health, or why it says nothing. Only this class knows which fields of a view bear on
+ * health. Any thread may use a report.
+ *
+ * @param name how sentences call the service, such as {@code acceptor-0}
+ * @param type the type of its node
+ * @param id its id; -1 if the observer knows none
+ * @param presence what the observer sees of its process
+ * @param absence why it says nothing, as the rest of a sentence such as "is down"; null if it answers
+ * @param ready whether its readiness probe is up
+ * @param view its answer; {@link ServiceView#NONE} if it gave none
+ */
+public record ServiceReport(String name, NodeType type, int id, Presence presence, @Nullable String absence,
+        boolean ready, ServiceView view) {
+
+    /** What an observer sees of a service's process. */
+    public enum Presence {
+        /** The launcher has started the process, and it runs. */
+        RUNNING,
+        /** The launcher looks after the process, and it does not run. */
+        DOWN,
+        /** The observer can reach the service only over HTTP. */
+        UNSEEN
+    }
+
+    private static final String ACCEPTOR = "/roles/acceptor/";
+    private static final String PROPOSER = "/roles/proposer/";
+    private static final List<String> LEARNER_RUNS = List.of("STARTING", "CURRENT", "BEHIND");
+
+    /** Returns whether the service is a member with this role. The learner inside a client does not count. */
+    public boolean hosts(RoleType role) {
+        return type != NodeType.CLIENT && type.hosts(role);
+    }
+
+    /** Returns whether the service runs, as far as the observer can tell. */
+    public boolean runs() {
+        return presence == Presence.UNSEEN ? absence == null : presence == Presence.RUNNING;
+    }
+
+    /** Returns whether the service runs, is ready, and has no complaint. */
+    public boolean isHealthy() {
+        return runs() && ready && complaints().isEmpty();
+    }
+
+    /** Returns what is wrong with the service, each as the rest of a sentence that begins with its name. */
+    public List<String> complaints() {
+        List<String> complaints = new ArrayList<>();
+        addUnlessEmpty(complaints, "failed: ", loopFailure());
+        addUnlessEmpty(complaints, "has other keys than its file: ", view.text("/transport/keys/problem"));
+        if (!votes() && !status().isEmpty()) {
+            complaints.add(whyNoVotes());
+        } else if (!view.text(ACCEPTOR + "removed").isEmpty()) {
+            complaints.add(view.text(ACCEPTOR + "reason"));
+        }
+        if (isDiskNearlyFull()) {
+            complaints.add("takes nothing new: its disk is nearly full");
+        }
+        if (whyStopped().isEmpty()) {
+            addUnlessEmpty(complaints, "waits: ", learnerDetail());
+        } else {
+            complaints.add(whyStopped());
+        }
+        addUnlessEmpty(complaints, "store damaged: ", view.text(learner("damage")));
+        return complaints;
+    }
+
+    private static void addUnlessEmpty(List<String> complaints, String lead, String cause) {
+        if (!cause.isEmpty()) {
+            complaints.add(lead + cause);
+        }
+    }
+
+    /** Returns why the event loop failed; empty if it did not. */
+    public String loopFailure() {
+        return view.text("/loop/failure");
+    }
+
+    /** Returns whether the proposer leads and takes new values. */
+    public boolean leads() {
+        return isLeader() && !view.flag(PROPOSER + "recovering");
+    }
+
+    /** Returns whether the proposer leads, perhaps without taking new values yet. */
+    boolean isLeader() {
+        return view.text(PROPOSER + "state").equals("LEADER");
+    }
+
+    /** Returns the round of the proposer's ballot. A later election has a higher round. */
+    long round() {
+        return view.number(PROPOSER + "ballot/round", 0);
+    }
+
+    /** Returns whether the leader refuses new values because too many acceptors have no room. */
+    boolean refusesForRoom() {
+        return isLeader() && view.flag(PROPOSER + "storageFull");
+    }
+
+    /** Returns whether an acceptor has told this leader that it has no room. */
+    boolean knowsAsFull(int acceptorId) {
+        for (int i = 0; !view.text(PROPOSER + "acceptors/" + i + "/id").isEmpty(); i++) {
+            if (view.number(PROPOSER + "acceptors/" + i + "/id", -1) == acceptorId) {
+                return view.flag(PROPOSER + "acceptors/" + i + "/full");
+            }
+        }
+        return false;
+    }
+
+    /** Returns how many submissions the proposer has refused since it started. */
+    long rejections() {
+        return view.number(PROPOSER + "counters/rejections", 0);
+    }
+
+    long queuedValues() {
+        return view.number(PROPOSER + "queuedValues", 0);
+    }
+
+    private String status() {
+        return view.text(ACCEPTOR + "status");
+    }
+
+    /** Returns whether the acceptor votes. */
+    public boolean votes() {
+        return status().equals("VOTING");
+    }
+
+    /** Returns why an acceptor that does not vote does not, as the rest of a sentence that begins with its name. */
+    public String whyNoVotes() {
+        if (status().isEmpty()) {
+            return absence == null ? "" : absence;
+        }
+        return inWords(status()) + ": " + view.text(ACCEPTOR + "reason");
+    }
+
+    /** Returns whether the acceptor waits until all acceptors know each other. */
+    public boolean isForming() {
+        return status().equals("FORMING");
+    }
+
+    /** Returns whether the acceptor is out and has not begun to rejoin, so that it votes only if an operator acts. */
+    public boolean staysOut() {
+        return isOutAt("NONE");
+    }
+
+    /** Returns whether the acceptor has lost what it knew, and is not back yet. */
+    public boolean hasLostData() {
+        return status().equals("REJOINING") || isOutAt("ASKING");
+    }
+
+    /** Returns whether the acceptor is out, and either names a remedy for its store or is at this stage of a rejoin. */
+    private boolean isOutAt(String stage) {
+        return status().equals("OUT") && (!view.text(ACCEPTOR + "rejoin/remedy").equals("NONE")
+                || view.text(ACCEPTOR + "rejoin/stage").equals(stage));
+    }
+
+    /** Returns whether the acceptor votes again when it is told to rejoin. */
+    public boolean mayRejoin() {
+        return List.of("REJOIN", "ADD").contains(view.text(ACCEPTOR + "rejoin/remedy"));
+    }
+
+    boolean isDiskNearlyFull() {
+        return view.flag(ACCEPTOR + "diskNearlyFull");
+    }
+
+    /** Returns the pointer to a field of the learner, which for a client is the learner inside it. */
+    private String learner(String field) {
+        return (type == NodeType.CLIENT ? "/roles/client/learner/" : "/roles/learner/") + field;
+    }
+
+    /** Returns why the learner waits or has stopped; empty if it does neither. */
+    String learnerDetail() {
+        return view.text(learner("detail"));
+    }
+
+    /** Returns why the learner takes no instances from acceptors; empty if it does, or says nothing. */
+    String whyStopped() {
+        String state = view.text(learner("state"));
+        return state.isEmpty() || LEARNER_RUNS.contains(state) ? "" : inWords(state) + ": " + learnerDetail();
+    }
+
+    /** Returns whether the learner has stopped for good. A learner that takes the log from another one has not. */
+    boolean hasStopped() {
+        return !whyStopped().isEmpty() && !view.text(learner("state")).equals("CATCHING_UP");
+    }
+
+    /** Returns whether the service is a client that has left for want of work. What its learner knows is then stale. */
+    public boolean isAway() {
+        return view.flag("/roles/client/away");
+    }
+
+    /** Returns the last instance that the learner has delivered; -1 without a learner that follows the log. */
+    public long delivered() {
+        return isAway() ? -1 : view.number(learner("delivered"), -1);
+    }
+
+    /** Returns the highest instance that any role of the service knows to be decided; 0 if it names none. */
+    long highestDecided() {
+        return LongStream.of(view.number(ACCEPTOR + "watermark", 0), view.number(PROPOSER + "watermark", 0),
+                view.number("/roles/learner/known", 0), delivered()).max().orElseThrow();
+    }
+
+    /** Turns the name of a state, such as {@code CATCHING_UP}, into words. */
+    public static String inWords(String state) {
+        return state.toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}

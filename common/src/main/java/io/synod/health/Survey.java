@@ -1,0 +1,147 @@
+package io.synod.health;
+
+import io.synod.cluster.ServiceCalls;
+import io.synod.udp.PeerAddress;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks services over HTTP for their views and whether they are ready. All are asked side by side, so that several
+ * silent services cost the time of one. Thread-safe.
+ *
+ * @param <V> the JSON tree of the caller's parser
+ */
+public final class Survey<V> {
+
+    private static final String LATE = "does not answer in time";
+
+    /**
+     * What one service answered.
+     *
+     * @param <V> the type of the view
+     * @param view its answer to {@code GET /actuator/paxos}; null if it gave none
+     * @param problem why there is no view, as the rest of a sentence that begins with the service's name; else null
+     * @param status the HTTP status of that call; 0 if there was none
+     * @param ready whether its readiness probe is up
+     * @param nanos when it answered, by {@link System#nanoTime}
+     */
+    public record Answer<V>(@Nullable V view, @Nullable String problem, int status, boolean ready, long nanos) {
+
+        /** Returns whether the service wants a token, or another one. */
+        public boolean wantsToken() {
+            return status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN;
+        }
+    }
+
+    private final ServiceCalls calls;
+    private final String tokenSetting;
+    private final Duration wait;
+    private final int bytesMax;
+    private final Function<byte[], V> parser;
+
+    /**
+     * @param tokenSetting the setting that names the token file, for the problem that the file cannot be read
+     * @param wait how long a service may be silent; a survey ends after three times as long in any case
+     * @param bytesMax how long an answer may be
+     * @param parser reads JSON, and throws an unchecked exception at anything else
+     */
+    public Survey(ServiceCalls calls, String tokenSetting, Duration wait, int bytesMax, Function<byte[], V> parser) {
+        this.calls = calls;
+        this.tokenSetting = tokenSetting;
+        this.wait = wait;
+        this.bytesMax = bytesMax;
+        this.parser = parser;
+    }
+
+    /**
+     * Returns an answer for each HTTP address, in the same order.
+     *
+     * @throws InterruptedException if the calling thread is interrupted; the calls are then given up
+     */
+    public List<Answer<V>> ask(List<PeerAddress> services) throws InterruptedException {
+        List<Callable<Answer<byte[]>>> questions = new ArrayList<>();
+        services.forEach(service -> questions.add(() -> askOne(service)));
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        try {
+            return threads.invokeAll(questions, 3 * wait.toNanos(), TimeUnit.NANOSECONDS).stream().map(this::read)
+                    .toList();
+        } finally {
+            // Closing would wait for a thread that looks up a host name, which no interrupt ends.
+            threads.shutdownNow();
+        }
+    }
+
+    private Answer<V> read(Future<Answer<byte[]>> asked) {
+        if (asked.state() != Future.State.SUCCESS) {
+            return none(asked.isCancelled() ? LATE : "does not answer: " + asked.exceptionNow());
+        }
+        Answer<byte[]> answer = asked.resultNow();
+        byte[] body = answer.view();
+        try {
+            return new Answer<>(body == null ? null : parser.apply(body), answer.problem(), answer.status(),
+                    answer.ready(), answer.nanos());
+        } catch (RuntimeException _) {
+            return new Answer<>(null, "answers with what is no JSON", answer.status(), answer.ready(), answer.nanos());
+        }
+    }
+
+    private Answer<byte[]> askOne(PeerAddress service) {
+        Answer<byte[]> view = get(service, "/actuator/paxos");
+        boolean ready = view.status() != 0 && !view.wantsToken()
+                && get(service, "/actuator/health/readiness").problem() == null;
+        return new Answer<>(view.view(), view.problem(), view.status(), ready, view.nanos());
+    }
+
+    /** Uses no {@code HttpClient}, because making one would be a large part of a short command's time. */
+    private Answer<byte[]> get(PeerAddress service, String path) {
+        try {
+            HttpURLConnection connection =
+                    (HttpURLConnection) URI.create(calls.scheme() + "://" + service + path).toURL().openConnection();
+            try {
+                calls.prepare(connection);
+            } catch (IOException _) {
+                return none("is not asked: " + tokenSetting + " cannot be read");
+            }
+            connection.setInstanceFollowRedirects(false);
+            connection.setRequestProperty("Accept", "application/json, application/problem+json");
+            connection.setConnectTimeout((int) wait.toMillis());
+            connection.setReadTimeout((int) wait.toMillis());
+            int status = connection.getResponseCode();
+            if (status != HttpURLConnection.HTTP_OK) {
+                connection.disconnect();
+                return new Answer<>(null, "answers with status " + status, status, false, System.nanoTime());
+            }
+            try (InputStream in = connection.getInputStream()) {
+                byte[] body = in.readNBytes(bytesMax + 1);
+                return body.length > bytesMax ? none("does not answer: it sends more than " + bytesMax + " bytes")
+                        : new Answer<>(body, null, status, false, System.nanoTime());
+            }
+        } catch (SocketTimeoutException _) {
+            return none(LATE);
+        } catch (ConnectException | NoRouteToHostException | UnknownHostException _) {
+            return none("does not run, or cannot be reached");
+        } catch (IOException e) {
+            return none("does not answer: " + e.getMessage());
+        }
+    }
+
+    private static <T> Answer<T> none(String problem) {
+        return new Answer<>(null, problem, 0, false, System.nanoTime());
+    }
+}

@@ -1,0 +1,197 @@
+package io.synod.health;
+
+import io.synod.health.ServiceReport.Presence;
+import io.synod.protocol.RoleType;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a cluster is, in words: the worst that is true of it, and what to do about that.
+ *
+ * @param level how bad it is
+ * @param title the finding in a few words, with a full stop
+ * @param text sentences that name the services concerned
+ */
+public record Verdict(Level level, String title, String text) {
+
+    /** How bad a verdict is. */
+    public enum Level {
+        GOOD, WARN, BAD;
+
+        /** Returns the name in lower case, as JSON has it. */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** A leader at which more values wait than this is overloaded. */
+    private static final int QUEUED_VALUES_MAX = 5_000;
+
+    @Override
+    public String toString() {
+        return title + " " + text;
+    }
+
+    /**
+     * Judges a cluster. The verdict depends on the arguments alone, so any thread may call this method.
+     *
+     * @param before an earlier report, since which refused submissions are counted; null if there is no recent one
+     */
+    public static Verdict of(ClusterReport now, @Nullable ClusterReport before) {
+        ServiceReport leader = now.leader();
+        if (!now.anyRuns()) {
+            return now.services().stream().anyMatch(service -> service.presence() == Presence.UNSEEN)
+                    ? new Verdict(Level.BAD, "No answer.", "None of the cluster's services answers at its HTTP port.")
+                    : new Verdict(Level.BAD, "Stopped.", "Nothing of the cluster runs. ./synod up starts it.");
+        }
+        if (now.voting() < (leader == null ? now.neededToGoOn() : now.quorums().phase2())) {
+            return new Verdict(Level.BAD, "No quorum.", votes(now) + " and " + now.neededToGoOn()
+                    + " are needed, so nothing is decided. Not voting: "
+                    + list(those(now, RoleType.ACCEPTOR, acceptor -> !acceptor.votes()), ServiceReport::whyNoVotes)
+                    + "." + advice(now));
+        }
+        if (leader == null) {
+            return new Verdict(Level.BAD, "No leader.", "No proposer leads, so nothing is decided. " + election(now));
+        }
+        for (ServiceReport learner : now.with(RoleType.LEARNER)) {
+            if (learner.hasStopped()) {
+                return new Verdict(Level.BAD, learner.name() + " delivers no more.", learner.whyStopped() + ".");
+            }
+        }
+        return ofWorking(now, before, leader);
+    }
+
+    private static Verdict ofWorking(ClusterReport now, @Nullable ClusterReport before, ServiceReport leader) {
+        String overload = leader.refusesForRoom() ? noRoom(now, leader) : overload(leader, before);
+        if (overload != null) {
+            return new Verdict(Level.WARN, "Overloaded.", overload);
+        }
+        List<ServiceReport> waiting = those(now, RoleType.LEARNER, learner -> !learner.learnerDetail().isEmpty());
+        if (!waiting.isEmpty()) {
+            return ofLearners(now, "Waiting.", waiting, learner -> "waits: " + learner.learnerDetail());
+        }
+        List<ServiceReport> behind = those(now, RoleType.LEARNER, now::isBehind);
+        if (!behind.isEmpty()) {
+            return ofLearners(now, "Behind.", behind, learner -> lacks(now, learner));
+        }
+        List<ServiceReport> lacking =
+                now.services().stream().filter(service -> !shortcoming(service, leader).isEmpty()).toList();
+        return lacking.isEmpty() ? new Verdict(Level.GOOD, "Healthy.", leader.name() + " leads, " + votes(now) + ".")
+                : new Verdict(Level.WARN, "Working, not complete.",
+                        list(lacking, service -> shortcoming(service, leader)) + "." + advice(now));
+    }
+
+    private static Verdict ofLearners(ClusterReport now, String title, List<ServiceReport> late,
+            Function<ServiceReport, String> why) {
+        boolean all = late.size() == now.with(RoleType.LEARNER).size();
+        return new Verdict(Level.WARN, title, list(late, why)
+                + (all ? ". So applications read what is old." : ". The others deliver as usual.") + advice(now));
+    }
+
+    private static String election(ClusterReport now) {
+        List<ServiceReport> ready = those(now, RoleType.PROPOSER, proposer -> proposer.absence() == null);
+        return ready.isEmpty()
+                ? "No proposer runs or answers: " + list(now.with(RoleType.PROPOSER), Verdict::absence) + "."
+                        + advice(now)
+                : "An election should take about a second; " + names(ready)
+                        + (ready.size() == 1 ? " stands ready." : " stand ready.");
+    }
+
+    private static String noRoom(ClusterReport now, ServiceReport leader) {
+        List<ServiceReport> full = those(now, RoleType.ACCEPTOR, acceptor -> isFull(acceptor, leader));
+        String refusal = "Acceptors have no room (" + (full.isEmpty() ? "too many of them" : names(full))
+                + "), so new values are refused. ";
+        List<ServiceReport> disks = those(now, RoleType.ACCEPTOR, ServiceReport::isDiskNearlyFull);
+        if (!disks.isEmpty()) {
+            return refusal
+                    + (disks.size() == 1 ? "The disk of " + names(disks) + " is" : "The disks of " + names(disks) + " are")
+                    + " nearly full: make room there.";
+        }
+        List<ServiceReport> late =
+                those(now, RoleType.LEARNER, learner -> learner.absence() != null || now.isBehind(learner));
+        if (late.isEmpty()) {
+            return refusal + "They drop what learners hold, when a learner asks them to: ./synod trim.";
+        }
+        return refusal + "They drop what learners hold, and " + list(late, learner -> learner.absence() == null
+                ? lacks(now, learner)
+                : absence(learner) + ": bring it back, or trim without it") + "." + advice(now);
+    }
+
+    /** Says how a leader that has room at its acceptors is overloaded; null if it is not. */
+    private static @Nullable String overload(ServiceReport leader, @Nullable ClusterReport before) {
+        ServiceReport earlier = before == null ? null : before.leader();
+        long rejected = earlier != null && earlier.name().equals(leader.name())
+                ? leader.rejections() - earlier.rejections()
+                : 0;
+        if (rejected > 0) {
+            return leader.name() + " refused " + number(rejected)
+                    + " submissions just now, since it has no room for more; clients are told to try later.";
+        }
+        return leader.queuedValues() <= QUEUED_VALUES_MAX ? null
+                : number(leader.queuedValues()) + " values wait at " + leader.name() + "; latency grows.";
+    }
+
+    /** Says what a service fails to do although the cluster works; empty if it does everything. */
+    private static String shortcoming(ServiceReport service, ServiceReport leader) {
+        if (service.absence() != null) {
+            return absence(service);
+        }
+        if (!service.complaints().isEmpty()) {
+            return String.join(", ", service.complaints());
+        }
+        return isFull(service, leader) ? "has no room for new instances" : service.ready() ? "" : "is not ready";
+    }
+
+    /** Names the commands that help services which are down or out, each after a space; empty if no command helps. */
+    private static String advice(ClusterReport now) {
+        String start = now.services().stream().anyMatch(service -> service.presence() == Presence.DOWN)
+                ? " ./synod up starts what is down."
+                : "";
+        if (now.isQuorumLost()) {
+            return start
+                    + " Too many acceptors lost their data: ./synod recover begins a new log from what the learners have.";
+        }
+        return start + those(now, RoleType.ACCEPTOR, ServiceReport::mayRejoin).stream()
+                .map(acceptor -> " ./synod rejoin acceptor " + acceptor.id() + " brings that one back.")
+                .collect(Collectors.joining());
+    }
+
+    private static boolean isFull(ServiceReport service, ServiceReport leader) {
+        return service.isDiskNearlyFull() || (service.hosts(RoleType.ACCEPTOR) && leader.knowsAsFull(service.id()));
+    }
+
+    private static String votes(ClusterReport now) {
+        return now.voting() + " of " + now.with(RoleType.ACCEPTOR).size() + " acceptors vote";
+    }
+
+    private static String lacks(ClusterReport now, ServiceReport learner) {
+        return "lacks " + number(now.lag(learner)) + " instances";
+    }
+
+    private static String absence(ServiceReport service) {
+        return Objects.requireNonNullElse(service.absence(), "");
+    }
+
+    private static String number(long value) {
+        return String.format(Locale.ROOT, "%,d", value);
+    }
+
+    private static List<ServiceReport> those(ClusterReport now, RoleType role, Predicate<ServiceReport> which) {
+        return now.with(role).stream().filter(which).toList();
+    }
+
+    private static String names(List<ServiceReport> services) {
+        return services.stream().map(ServiceReport::name).collect(Collectors.joining(", "));
+    }
+
+    /** Names each service, followed by some words about it. */
+    private static String list(List<ServiceReport> services, Function<ServiceReport, String> words) {
+        return services.stream().map(service -> (service.name() + " " + words.apply(service)).strip())
+                .collect(Collectors.joining("; "));
+    }
+}
