@@ -4,9 +4,9 @@ package io.synod.client;
  * Whether a submit call was taken. It is taken as a whole or not at all.
  *
  * @param status taken, or why not
- * @param firstTicket the ticket of the first value, the next follow it; 0 when not taken
+ * @param firstSerial the serial of the first value, the next follow it; 0 when not taken
  */
-public record Admission(Status status, long firstTicket) {
+public record Admission(Status status, long firstSerial) {
 
     static final Admission FULL = new Admission(Status.FULL, 0);
     static final Admission TOO_LARGE = new Admission(Status.TOO_LARGE, 0);

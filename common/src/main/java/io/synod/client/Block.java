@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 final class Block {
 
     final int lane;
-    final long firstTicket;
+    final long firstSerial;
     final long firstNumber;
     final int count;
 
@@ -40,9 +40,9 @@ final class Block {
     @Nullable
     RefusalReason refusal;
 
-    Block(int lane, long firstTicket, long firstNumber, int count, @Nullable ValueKey key, Bytes entries) {
+    Block(int lane, long firstSerial, long firstNumber, int count, @Nullable ValueKey key, Bytes entries) {
         this.lane = lane;
-        this.firstTicket = firstTicket;
+        this.firstSerial = firstSerial;
         this.firstNumber = firstNumber;
         this.count = count;
         this.key = key;

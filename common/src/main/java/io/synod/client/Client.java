@@ -46,8 +46,8 @@ import org.jspecify.annotations.Nullable;
  * learner of its own, which shows it what is delivered. {@code docs/protocol.md}, "Sessions" and "Clients", specifies it.
  *
  * <p>A client has one or more lanes. Each has one session at a time, and its values are delivered in the order in which
- * they were submitted; between lanes there is no order. A value is named by its lane and its ticket; tickets of a lane count
- * from 1 without a gap.
+ * they were submitted; between lanes there is no order. A value is named by its lane and its serial. The serials of a lane
+ * count from 1 without a gap, across sessions.
  *
  * <p>A client that was given nothing for {@link ClientSettings#idleNanos} leaves: it closes its sessions, and its learner
  * deregisters, so that acceptors need not send it what is decided for others. The next value brings it back.

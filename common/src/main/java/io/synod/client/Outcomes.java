@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands out the outcomes of a lane in the order of the tickets, and counts them. One whose index is still asked for is
+ * Hands out the outcomes of a lane in the order of the serials, and counts them. One whose index is still asked for is
  * deferred, and those behind it with it; {@link Locator} bounds for how long. A value with an idempotency key may be delivered
  * elsewhere in the log, so its outcome is what a learner answers; until then others do not wait for it.
  */
@@ -126,7 +126,7 @@ final class Outcomes {
         }
         return delivery.value().equals(keyed.key.value())
                 ? outcome.at(instance, delivery.index())
-                : new ClientOutput.Refused(outcome.lane(), outcome.firstTicket(), 1,
+                : new ClientOutput.Refused(outcome.lane(), outcome.firstSerial(), 1,
                         RefusalReason.KEY_OF_ANOTHER_VALUE);
     }
 }

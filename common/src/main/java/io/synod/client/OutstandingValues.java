@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values of one lane that have no outcome yet: those that wait, and those sealed in blocks under numbers of the session.
- * Tickets continue over all sessions of the lane, numbers begin at 1 in each. Outcomes are given in the order of the
- * tickets, so that the tickets without an outcome are always the last.
+ * Serials continue over all sessions of the lane, numbers begin at 1 in each. Outcomes are given in the order of the
+ * serials, so that the serials without an outcome are always the last.
  */
 final class OutstandingValues {
 
@@ -41,7 +41,7 @@ final class OutstandingValues {
 
     private final Outcomes outcomes;
 
-    private long nextTicket = 1;
+    private long nextSerial = 1;
     private long nextNumber = 1;
     private int waitingValues;
     private long waitingBytes;
@@ -56,15 +56,15 @@ final class OutstandingValues {
         this.outcomes = new Outcomes(rules, counters);
     }
 
-    /** Takes the values of a submit call and returns the ticket of the first. */
+    /** Takes the values of a submit call and returns the serial of the first. */
     long take(List<Bytes> values, @Nullable ValueKey key, long bytes, long nowNanos) {
-        Submission submission = new Submission(nextTicket, values, key, nowNanos);
+        Submission submission = new Submission(nextSerial, values, key, nowNanos);
         submissions.addLast(submission);
         waiting.addLast(submission);
         waitingValues += values.size();
         waitingBytes += bytes;
-        nextTicket += values.size();
-        return submission.firstTicket;
+        nextSerial += values.size();
+        return submission.firstSerial;
     }
 
     Outcomes outcomes() {
@@ -121,7 +121,7 @@ final class OutstandingValues {
         if (submission.key != null) {
             return sealKeyed(session, submission, submission.key);
         }
-        long firstTicket = submission.firstTicket + submission.sealed;
+        long firstSerial = submission.firstSerial + submission.sealed;
         int count = 0;
         long valueBytes = 0;
         writer.beginValues(session, nextNumber);
@@ -139,7 +139,7 @@ final class OutstandingValues {
                 submission = waiting.peekFirst();
             }
         }
-        return sealed(new Block(lane, firstTicket, nextNumber, count, null, writer.endValues().take()), valueBytes);
+        return sealed(new Block(lane, firstSerial, nextNumber, count, null, writer.endValues().take()), valueBytes);
     }
 
     private Block sealKeyed(SessionId session, Submission submission, ValueKey key) {
@@ -147,7 +147,7 @@ final class OutstandingValues {
         writer.keyedValue(session, nextNumber, key.key(), value);
         submission.sealNext();
         waiting.removeFirst();
-        return sealed(new Block(lane, submission.firstTicket, nextNumber, 1, key, writer.take()), value.length());
+        return sealed(new Block(lane, submission.firstSerial, nextNumber, 1, key, writer.take()), value.length());
     }
 
     private Block sealed(Block block, long valueBytes) {
@@ -223,10 +223,10 @@ final class OutstandingValues {
     /** Gives delivered values their outcome, as many as share a submit call; returns how many. */
     private int complete(Block block, int most, Place place, int offset, long nowNanos, Effects effects) {
         Submission submission = submissions.peekFirst();
-        long ticket = block.firstTicket + block.delivered;
-        long oldest = oldestTicket();
-        if (submission == null || ticket < oldest) {
-            int late = (int) Math.min(most, oldest - ticket);
+        long serial = block.firstSerial + block.delivered;
+        long oldest = oldestSerial();
+        if (submission == null || serial < oldest) {
+            int late = (int) Math.min(most, oldest - serial);
             counters.late(late);
             return late;
         }
@@ -234,11 +234,11 @@ final class OutstandingValues {
         long latencyNanos = nowNanos - submission.submittedNanos;
         int index = place.firstIndex < 0 ? place.firstIndex : place.firstIndex + offset;
         ClientOutput.Decided decided =
-                new ClientOutput.Decided(lane, ticket, count, place.instance, index, latencyNanos);
+                new ClientOutput.Decided(lane, serial, count, place.instance, index, latencyNanos);
         if (place.question == null) {
             outcomes.give(decided, effects);
         } else if (block.key != null) {
-            ClientOutput.Unknown unknown = new ClientOutput.Unknown(lane, ticket, 1, place.session, block.firstNumber);
+            ClientOutput.Unknown unknown = new ClientOutput.Unknown(lane, serial, 1, place.session, block.firstNumber);
             outcomes.giveKeyed(decided, unknown, block.key, place.question, effects);
         } else {
             outcomes.giveLocated(decided, place.question, offset, effects);
@@ -255,17 +255,17 @@ final class OutstandingValues {
         if (isAllCertainlyNotSubmitted()) {
             withdraw(session, effects);
         }
-        long endTicket = 0;
+        long endSerial = 0;
         for (Submission submission : submissions) {
             if (submission.submittedNanos > beforeNanos) {
                 break;
             }
-            endTicket = submission.firstTicket + submission.count;
+            endSerial = submission.firstSerial + submission.count;
         }
         for (Block block : blocks) {
-            settle(block, endTicket, block.isRejected() ? block.refusal : null, session, effects);
+            settle(block, endSerial, block.isRejected() ? block.refusal : null, session, effects);
         }
-        refuseWaiting(endTicket, effects);
+        refuseWaiting(endSerial, effects);
     }
 
     private boolean isAllCertainlyNotSubmitted() {
@@ -312,16 +312,16 @@ final class OutstandingValues {
         sealedBytes = 0;
     }
 
-    /** Gives those values of a block that have no outcome, and a ticket below {@code endTicket}, theirs: refused or unknown. */
+    /** Gives those values of a block that have no outcome, and a serial below {@code endSerial}, theirs: refused or unknown. */
     private void settle(
-            Block block, long endTicket, @Nullable RefusalReason reason, SessionId session, Effects effects) {
-        long first = Math.max(block.firstTicket + block.delivered, oldestTicket());
-        long end = Math.min(block.firstTicket + block.count, endTicket);
+            Block block, long endSerial, @Nullable RefusalReason reason, SessionId session, Effects effects) {
+        long first = Math.max(block.firstSerial + block.delivered, oldestSerial());
+        long end = Math.min(block.firstSerial + block.count, endSerial);
         if (first >= end) {
             return;
         }
         int count = (int) (end - first);
-        long number = block.firstNumber + (first - block.firstTicket);
+        long number = block.firstNumber + (first - block.firstSerial);
         RefusalReason refusal = rules.refusal(reason);
         if (refusal == null) {
             outcomes.give(new ClientOutput.Unknown(lane, first, count, session, number), effects);
@@ -331,14 +331,14 @@ final class OutstandingValues {
         advance(count);
     }
 
-    /** Refuses the values that stand in no block and have a ticket below {@code endTicket}, which ends a submit call. */
-    private void refuseWaiting(long endTicket, Effects effects) {
+    /** Refuses the values that stand in no block and have a serial below {@code endSerial}, which ends a submit call. */
+    private void refuseWaiting(long endSerial, Effects effects) {
         Submission submission = waiting.peekFirst();
-        while (submission != null && submission.firstTicket < endTicket) {
+        while (submission != null && submission.firstSerial < endSerial) {
             int count = submission.count - submission.sealed;
             waitingValues -= count;
             waitingBytes -= submission.bytesUnsealed();
-            long first = submission.firstTicket + submission.sealed;
+            long first = submission.firstSerial + submission.sealed;
             waiting.removeFirst();
             outcomes.give(new ClientOutput.Refused(lane, first, count, RefusalReason.NOT_SENT), effects);
             advance(count);
@@ -346,12 +346,12 @@ final class OutstandingValues {
         }
     }
 
-    private long oldestTicket() {
+    private long oldestSerial() {
         Submission oldest = submissions.peekFirst();
-        return oldest == null ? nextTicket : oldest.firstTicket + oldest.completed;
+        return oldest == null ? nextSerial : oldest.firstSerial + oldest.completed;
     }
 
-    /** The oldest {@code count} tickets have their outcome now. */
+    /** The oldest {@code count} serials have their outcome now. */
     private void advance(int count) {
         int left = count;
         while (left > 0) {

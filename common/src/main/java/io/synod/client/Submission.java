@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** The values of one submit call. They are forgotten as soon as all of them stand in blocks. */
 final class Submission {
 
-    final long firstTicket;
+    final long firstSerial;
     final int count;
     final long submittedNanos;
 
@@ -22,8 +22,8 @@ final class Submission {
     /** How many of the values have their outcome. */
     int completed;
 
-    Submission(long firstTicket, List<Bytes> values, @Nullable ValueKey key, long submittedNanos) {
-        this.firstTicket = firstTicket;
+    Submission(long firstSerial, List<Bytes> values, @Nullable ValueKey key, long submittedNanos) {
+        this.firstSerial = firstSerial;
         this.count = values.size();
         this.values = values;
         this.key = key;

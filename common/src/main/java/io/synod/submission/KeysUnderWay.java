@@ -17,7 +17,7 @@ final class KeysUnderWay {
 
     private record Value(ValueKey key, List<Consumer<ValueOutcome>> outcomes) {}
 
-    private final Map<Long, Value> byTicket = new HashMap<>();
+    private final Map<Long, Value> bySerial = new HashMap<>();
     private final Map<Digest, Value> byKey = new HashMap<>();
 
     /** Joins a value to the one under way with its key; returns false if there is none. */
@@ -35,22 +35,22 @@ final class KeysUnderWay {
     }
 
     /** A value was submitted whose key is not under way. */
-    void begin(long ticket, ValueKey key, Consumer<ValueOutcome> outcome) {
+    void begin(long serial, ValueKey key, Consumer<ValueOutcome> outcome) {
         Value value = new Value(key, new ArrayList<>(List.of(outcome)));
-        byTicket.put(ticket, value);
+        bySerial.put(serial, value);
         byKey.put(key.digest(), value);
     }
 
     /** Gives all who wait for any value the same outcome. */
     void completeAll(ValueOutcome outcome) {
-        for (long ticket : List.copyOf(byTicket.keySet())) {
-            complete(ticket, outcome);
+        for (long serial : List.copyOf(bySerial.keySet())) {
+            complete(serial, outcome);
         }
     }
 
-    /** Gives all who wait for a value its outcome; returns false if the ticket is not that of a value with a key. */
-    boolean complete(long ticket, ValueOutcome outcome) {
-        Value value = byTicket.remove(ticket);
+    /** Gives all who wait for a value its outcome; returns false if the serial is not that of a value with a key. */
+    boolean complete(long serial, ValueOutcome outcome) {
+        Value value = bySerial.remove(serial);
         if (value == null) {
             return false;
         }

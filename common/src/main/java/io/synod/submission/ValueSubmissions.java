@@ -51,13 +51,13 @@ public final class ValueSubmissions implements OutputSink {
 
     /** Values without a key that were taken, of which the first {@code told} have their outcome. */
     private static final class Pending {
-        private final long ticket;
+        private final long serial;
         private final int count;
         private final Outcomes outcomes;
         private int told;
 
-        Pending(long ticket, int count, Outcomes outcomes) {
-            this.ticket = ticket;
+        Pending(long serial, int count, Outcomes outcomes) {
+            this.serial = serial;
             this.count = count;
             this.outcomes = outcomes;
         }
@@ -68,7 +68,7 @@ public final class ValueSubmissions implements OutputSink {
     private final ConcurrentLinkedQueue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
     /** Who raises it from 0 calls the loop. */
     private final AtomicInteger waiting = new AtomicInteger();
-    /** Those without a key that have no outcome, by ticket; only the loop's thread uses it. */
+    /** Those without a key that have no outcome, by serial; only the loop's thread uses it. */
     private final ArrayDeque<Pending> pending = new ArrayDeque<>();
     private final KeysUnderWay keyed = new KeysUnderWay();
     private final AtomicBoolean followsLoop = new AtomicBoolean();
@@ -199,17 +199,17 @@ public final class ValueSubmissions implements OutputSink {
             return;
         }
         Admission all = submit(unkeyed, nowNanos);
-        long ticket = all.firstTicket();
+        long serial = all.firstSerial();
         for (Arrival arrival : unkeyed) {
             int count = arrival.values.size();
             if (all.isTaken()) {
-                pending.addLast(new Pending(ticket, count, arrival.outcomes));
-                ticket += count;
+                pending.addLast(new Pending(serial, count, arrival.outcomes));
+                serial += count;
                 continue;
             }
             Admission one = unkeyed.size() == 1 ? all : client.submit(LANE, arrival.values, nowNanos);
             if (one.isTaken()) {
-                pending.addLast(new Pending(one.firstTicket(), count, arrival.outcomes));
+                pending.addLast(new Pending(one.firstSerial(), count, arrival.outcomes));
             } else {
                 arrival.outcomes.accept(0, count, notTaken(one));
             }
@@ -247,7 +247,7 @@ public final class ValueSubmissions implements OutputSink {
             }
             Admission admission = client.submit(LANE, keys.get(i), arrival.values.get(i), nowNanos);
             if (admission.isTaken()) {
-                keyed.begin(admission.firstTicket(), keys.get(i), outcome);
+                keyed.begin(admission.firstSerial(), keys.get(i), outcome);
             } else {
                 outcome.accept(notTaken(admission));
             }
@@ -269,26 +269,26 @@ public final class ValueSubmissions implements OutputSink {
                 for (int i = 0; i < decided.count(); i++) {
                     latencyNanos.accept(decided.latencyNanos());
                 }
-                complete(decided.firstTicket(), decided.count(),
+                complete(decided.firstSerial(), decided.count(),
                         new ValueOutcome.Decided(client.logId(), decided.instance(), decided.firstIndex()));
             }
             case ClientOutput.Refused refused ->
-                    complete(refused.firstTicket(), refused.count(), new ValueOutcome.Refused(refused.reason()));
-            case ClientOutput.Unknown unknown -> complete(unknown.firstTicket(), unknown.count(),
+                    complete(refused.firstSerial(), refused.count(), new ValueOutcome.Refused(refused.reason()));
+            case ClientOutput.Unknown unknown -> complete(unknown.firstSerial(), unknown.count(),
                     new ValueOutcome.Unknown(unknown.session(), unknown.firstNumber()));
             case ClientOutput.SessionOpened _, ClientOutput.SessionLost _ -> {}
         }
     }
 
-    /** Outcomes come in the order of the tickets, but for values with a key, of which each comes alone. */
-    private void complete(long firstTicket, int count, ValueOutcome outcome) {
-        if (count == 1 && keyed.complete(firstTicket, outcome)) {
+    /** Outcomes come in the order of the serials, but for values with a key, of which each comes alone. */
+    private void complete(long firstSerial, int count, ValueOutcome outcome) {
+        if (count == 1 && keyed.complete(firstSerial, outcome)) {
             return;
         }
         int done = 0;
         while (done < count) {
             Pending next = pending.peekFirst();
-            if (next == null || next.ticket + next.told != firstTicket + done) {
+            if (next == null || next.serial + next.told != firstSerial + done) {
                 return;
             }
             int step = Math.min(count - done, next.count - next.told);

@@ -107,7 +107,7 @@ class ClientPaperTests {
         ScriptedCluster small = ScriptedCluster.open(SETTINGS.withValueBytesMax(10));
         assertThat(small.submit(0, List.of(bytes(3), bytes(11))).status()).isEqualTo(Admission.Status.TOO_LARGE);
         assertThat(small.takeSent()).isEmpty();
-        assertThat(small.submit(0, List.of(bytes(10))).firstTicket()).isEqualTo(1);
+        assertThat(small.submit(0, List.of(bytes(10))).firstSerial()).isEqualTo(1);
     }
 
     // --- window ---
@@ -209,7 +209,7 @@ class ClientPaperTests {
         cluster.decideAll();
         assertThat(cluster.outputs).hasSize(1);
         assertThat(cluster.outputs.getFirst()).isInstanceOfSatisfying(ClientOutput.Decided.class, decided -> {
-            assertThat(decided.firstTicket()).isEqualTo(2);
+            assertThat(decided.firstSerial()).isEqualTo(2);
             assertThat(decided.count()).isEqualTo(1);
         });
         assertThat(cluster.client.view(cluster.nowNanos()).counts().late()).isEqualTo(1);
@@ -254,7 +254,7 @@ class ClientPaperTests {
         assertThat(sent.values().firstNumber()).isEqualTo(1);
         cluster.decide(sent);
         assertThat(cluster.outputs).singleElement().isInstanceOfSatisfying(ClientOutput.Decided.class,
-                decided -> assertThat(decided.firstTicket()).isEqualTo(2));
+                decided -> assertThat(decided.firstSerial()).isEqualTo(2));
     }
 
     @Test

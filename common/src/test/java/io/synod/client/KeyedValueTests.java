@@ -77,7 +77,7 @@ class KeyedValueTests {
         cluster.decide(first);
         cluster.decide(second);
         assertThat(cluster.outputs).singleElement()
-                .isInstanceOfSatisfying(ClientOutput.Decided.class, it -> assertThat(it.firstTicket()).isEqualTo(2));
+                .isInstanceOfSatisfying(ClientOutput.Decided.class, it -> assertThat(it.firstSerial()).isEqualTo(2));
         cluster.locate(cluster.takeKeysAsked().getFirst(), 2, 0, "a");
         assertThat(cluster.outputs).hasSize(2);
     }

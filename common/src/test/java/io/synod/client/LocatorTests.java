@@ -63,7 +63,7 @@ class LocatorTests {
     }
 
     @Test
-    void outcomesBehindOneThatWaitsKeepTheOrderOfTheTickets() {
+    void outcomesBehindOneThatWaitsKeepTheOrderOfTheSerials() {
         cluster.submit("a");
         Sent first = cluster.takeOne();
         cluster.submit("b");
@@ -72,7 +72,7 @@ class LocatorTests {
         cluster.decide(second);
         assertThat(cluster.outputs).isEmpty();
         cluster.locate(cluster.takeAsked().getFirst(), 1);
-        assertThat(cluster.outputs).extracting(output -> ((ClientOutput.Decided) output).firstTicket())
+        assertThat(cluster.outputs).extracting(output -> ((ClientOutput.Decided) output).firstSerial())
                 .containsExactly(1L, 2L);
     }
 

@@ -7,7 +7,7 @@ import org.HdrHistogram.Histogram;
 
 /**
  * What a load does, as it happens. The loop's thread writes, or for stamped values that of a lane's feed; another one reads.
- * Each lane's tickets must get their outcomes in order and once; what comes twice, or is skipped, is counted here rather than
+ * Each lane's serials must get their outcomes in order and once; what comes twice, or is skipped, is counted here rather than
  * taken on trust.
  */
 public final class LoadStatistics {
@@ -18,12 +18,12 @@ public final class LoadStatistics {
     private final LongAdder skipped = new LongAdder();
     private final LongAdder refused = new LongAdder();
     private final LongAdder unknown = new LongAdder();
-    private final long[] nextTicket;
+    private final long[] nextSerial;
     private final long[] nextSequence;
 
     public LoadStatistics(int lanes) {
-        nextTicket = new long[lanes];
-        Arrays.fill(nextTicket, 1);
+        nextSerial = new long[lanes];
+        Arrays.fill(nextSerial, 1);
         nextSequence = new long[lanes];
         Arrays.fill(nextSequence, 1);
     }
@@ -36,7 +36,7 @@ public final class LoadStatistics {
      * @param nowNanos now, by the same clock
      */
     void decided(ClientOutput.Decided decided, long roundNanos, long nowNanos) {
-        int fresh = check(decided.lane(), decided.firstTicket(), decided.count());
+        int fresh = check(decided.lane(), decided.firstSerial(), decided.count());
         delivered.add(fresh);
         deliveries.delivered(decided.count(), decided.latencyNanos() + nowNanos - roundNanos, nowNanos);
     }
@@ -76,22 +76,22 @@ public final class LoadStatistics {
     }
 
     void refused(ClientOutput.Refused outcome) {
-        refused.add(check(outcome.lane(), outcome.firstTicket(), outcome.count()));
+        refused.add(check(outcome.lane(), outcome.firstSerial(), outcome.count()));
     }
 
     void unknown(ClientOutput.Unknown outcome) {
-        unknown.add(check(outcome.lane(), outcome.firstTicket(), outcome.count()));
+        unknown.add(check(outcome.lane(), outcome.firstSerial(), outcome.count()));
     }
 
-    /** Returns how many of the tickets are new. */
-    private int check(int lane, long firstTicket, int count) {
-        long expected = nextTicket[lane];
-        if (firstTicket > expected) {
-            skipped.add(firstTicket - expected);
+    /** Returns how many of the serials are new. */
+    private int check(int lane, long firstSerial, int count) {
+        long expected = nextSerial[lane];
+        if (firstSerial > expected) {
+            skipped.add(firstSerial - expected);
         }
-        int again = Math.clamp(expected - firstTicket, 0, count);
+        int again = Math.clamp(expected - firstSerial, 0, count);
         duplicates.add(again);
-        nextTicket[lane] = Math.max(expected, firstTicket + count);
+        nextSerial[lane] = Math.max(expected, firstSerial + count);
         return count - again;
     }
 

@@ -189,7 +189,7 @@ final class SubmitPipeline implements AutoCloseable {
     private void write(ClientOutput outcome) throws IOException {
         if (!options.quiet && outcome instanceof ClientOutput.Decided decided) {
             for (int i = 0; i < decided.count(); i++) {
-                Bytes value = values[(int) ((decided.firstTicket() - 1 + i) % values.length)];
+                Bytes value = values[(int) ((decided.firstSerial() - 1 + i) % values.length)];
                 int index = decided.firstIndex() < 0 ? decided.firstIndex() : decided.firstIndex() + i;
                 places.write(decided.instance(), index, value);
             }

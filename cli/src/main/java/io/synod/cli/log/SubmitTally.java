@@ -75,12 +75,12 @@ final class SubmitTally {
                 Locale.ROOT, "%d of %d delivered in %.2f s", delivered, delivered + refused + unknown, seconds));
         ClientOutput.Refused r = firstRefused;
         if (r != null) {
-            lines.add("synod: " + refused + " certainly not submitted, the first is number " + r.firstTicket() + ": "
+            lines.add("synod: " + refused + " certainly not submitted, the first is number " + r.firstSerial() + ": "
                     + reason(r.reason()));
         }
         ClientOutput.Unknown u = firstUnknown;
         if (u != null) {
-            lines.add("synod: " + unknown + " unknown, may be decided yet; the first is number " + u.firstTicket()
+            lines.add("synod: " + unknown + " unknown, may be decided yet; the first is number " + u.firstSerial()
                     + " (session " + u.session() + ", number " + u.firstNumber() + " there): the deadline passed");
         }
         return lines;

@@ -1,7 +1,7 @@
 package io.synod.client.service;
 
 import io.synod.protocol.Bytes;
-import io.synod.submission.Turns;
+import io.synod.submission.CallBatcher;
 import io.synod.submission.ValueOutcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +13,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Submits the values of requests: at once while few are under way, otherwise in {@link Turns}. Requests come one by one, and an instance for
- * every few of them costs the cluster more than HTTP does.
+ * Submits the values of requests: at once while few are under way, otherwise in the turns of a {@link CallBatcher}. Requests come one by one,
+ * and an instance for every few of them costs the cluster more than HTTP does.
  *
  * <p>After a turn of several values the next waits for as many new requests, or connections would split into groups that wait for each
  * other. Since these may not come, it waits no longer than that turn took. Thread-safe.
@@ -32,7 +32,7 @@ final class PostedValues {
     private record Posted(Bytes value, Consumer<ValueOutcome> outcome) {}
 
     private final Submitters.Submissions target;
-    private final Turns<Void> turns;
+    private final CallBatcher<Void> turns;
     private final long lingerNanosMax;
     private final LongSupplier nanoClock;
     private final AtomicInteger underWay = new AtomicInteger();
@@ -49,7 +49,7 @@ final class PostedValues {
 
     PostedValues(Submitters.Submissions target, long turnMillisMax, LongSupplier nanoClock) {
         this.target = target;
-        this.turns = Turns.ofCommands(this::submitTurn, turnMillisMax);
+        this.turns = CallBatcher.ofCommands(this::submitTurn, turnMillisMax);
         this.lingerNanosMax = TimeUnit.MILLISECONDS.toNanos(turnMillisMax) / LINGERS_A_TURN;
         this.nanoClock = nanoClock;
     }

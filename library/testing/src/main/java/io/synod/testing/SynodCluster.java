@@ -126,7 +126,7 @@ public final class SynodCluster implements AutoCloseable {
             String token = "test_" + new BigInteger(TOKEN_BITS, new SecureRandom()).setBit(TOKEN_BITS)
                     .toString(Character.MAX_RADIX);
             SynodCluster cluster = new SynodCluster(
-                    new ClusterPlan(acceptors, proposers, learners, clients,
+                    new ContainerPlan(acceptors, proposers, learners, clients,
                             KeyRing.of(SealKey.draw(1, new SecureRandom())), sha256(token), environment),
                     token, imagePrefix, imageTag);
             try {
@@ -147,7 +147,7 @@ public final class SynodCluster implements AutoCloseable {
      */
     public record Place(long instance, String node) {}
 
-    private final ClusterPlan plan;
+    private final ContainerPlan plan;
     private final String token;
     private final Network network = Network.newNetwork();
     private final Map<String, GenericContainer<?>> containers = new LinkedHashMap<>();
@@ -155,11 +155,11 @@ public final class SynodCluster implements AutoCloseable {
     private final Map<String, URI> addresses = new ConcurrentHashMap<>();
     private final HttpClient http = HttpClient.newBuilder().connectTimeout(HTTP_MAX).build();
 
-    private SynodCluster(ClusterPlan plan, String token, String imagePrefix, String imageTag) {
+    private SynodCluster(ContainerPlan plan, String token, String imagePrefix, String imageTag) {
         this.plan = plan;
         this.token = token;
         for (String node : plan.nodes()) {
-            containers.put(node, container(node, imagePrefix + ClusterPlan.role(node) + ":" + imageTag));
+            containers.put(node, container(node, imagePrefix + ContainerPlan.role(node) + ":" + imageTag));
         }
     }
 
@@ -169,12 +169,12 @@ public final class SynodCluster implements AutoCloseable {
 
     @SuppressWarnings("resource") // the cluster closes its containers
     private GenericContainer<?> container(String node, String image) {
-        int port = ClusterPlan.httpPort(node);
+        int port = ContainerPlan.httpPort(node);
         return new GenericContainer<>(DockerImageName.parse(image))
                 .withNetwork(network)
                 .withNetworkAliases(node)
                 .withEnv(plan.environmentOf(node))
-                .withCopyToContainer(Transferable.of(token, READABLE), ClusterPlan.TOKEN_FILE)
+                .withCopyToContainer(Transferable.of(token, READABLE), ContainerPlan.TOKEN_FILE)
                 .withExposedPorts(port)
                 .waitingFor(Wait.forHttp("/actuator/health/liveness").forPort(port).withStartupTimeout(START_MAX));
     }
@@ -205,7 +205,7 @@ public final class SynodCluster implements AutoCloseable {
 
     /** Returns the names of the nodes of a role, such as {@code learner}. */
     public List<String> nodes(String role) {
-        return containers.keySet().stream().filter(node -> ClusterPlan.role(node).equals(role)).toList();
+        return containers.keySet().stream().filter(node -> ContainerPlan.role(node).equals(role)).toList();
     }
 
     /** The network that the cluster is in, for a test's own containers; there a node is reached by its name. */
@@ -215,7 +215,7 @@ public final class SynodCluster implements AutoCloseable {
 
     /** Returns where, within the network, a node is asked over HTTP, as {@code name:port}. */
     public static String addressInside(String node) {
-        return node + ":" + ClusterPlan.httpPort(node);
+        return node + ":" + ContainerPlan.httpPort(node);
     }
 
     /** Returns where this host asks a node over HTTP; it changes when the node is restarted. */
@@ -225,7 +225,7 @@ public final class SynodCluster implements AutoCloseable {
 
     private URI mapped(String node) {
         Ports.Binding[] bindings = docker().inspectContainerCmd(container(node).getContainerId()).exec()
-                .getNetworkSettings().getPorts().getBindings().get(ExposedPort.tcp(ClusterPlan.httpPort(node)));
+                .getNetworkSettings().getPorts().getBindings().get(ExposedPort.tcp(ContainerPlan.httpPort(node)));
         if (bindings == null || bindings.length == 0) {
             throw new IllegalStateException(node + " is not reached: it is stopped, or cut off");
         }

@@ -178,7 +178,7 @@ final class User {
             return;
         }
         for (int i = 0; i < submissions.size(); i++) {
-            open.get(lane).put(admission.firstTicket() + i, submissions.get(i));
+            open.get(lane).put(admission.firstSerial() + i, submissions.get(i));
         }
     }
 
@@ -189,17 +189,17 @@ final class User {
                 for (int i = 0; i < decided.count(); i++) {
                     int at = decided.firstIndex() < 0 ? Position.INDEX_UNKNOWN : decided.firstIndex() + i;
                     submitted.decided(
-                            take(decided.lane(), decided.firstTicket() + i), new Position(decided.instance(), at));
+                            take(decided.lane(), decided.firstSerial() + i), new Position(decided.instance(), at));
                 }
             }
             case ClientOutput.Refused refused -> {
                 for (int i = 0; i < refused.count(); i++) {
-                    refused(take(refused.lane(), refused.firstTicket() + i), refused.reason());
+                    refused(take(refused.lane(), refused.firstSerial() + i), refused.reason());
                 }
             }
             case ClientOutput.Unknown unknown -> {
                 for (int i = 0; i < unknown.count(); i++) {
-                    submitted.unknown(take(unknown.lane(), unknown.firstTicket() + i));
+                    submitted.unknown(take(unknown.lane(), unknown.firstSerial() + i));
                 }
             }
             case ClientOutput.SessionOpened _, ClientOutput.SessionLost _ -> {}
@@ -214,19 +214,19 @@ final class User {
         }
     }
 
-    /** Each ticket has one outcome; without a key, in the order of the tickets of its lane. */
-    private Submission take(int lane, long ticket) {
-        Submission submission = open.get(lane).remove(ticket);
+    /** Each serial has one outcome; without a key, in the order of the serials of its lane. */
+    private Submission take(int lane, long serial) {
+        Submission submission = open.get(lane).remove(serial);
         if (submission == null) {
-            throw Failure.safety("S9", "user %d is given an outcome of ticket %d of lane %d, which is not open", index,
-                    ticket,
+            throw Failure.safety("S9", "user %d is given an outcome of serial %d of lane %d, which is not open", index,
+                    serial,
                     lane);
         }
         if (submission.key() == null) {
-            for (Map.Entry<Long, Submission> before : open.get(lane).headMap(ticket).entrySet()) {
+            for (Map.Entry<Long, Submission> before : open.get(lane).headMap(serial).entrySet()) {
                 if (before.getValue().key() == null) {
-                    throw Failure.safety("S9", "user %d is given an outcome of ticket %d before %d of lane %d", index,
-                            ticket,
+                    throw Failure.safety("S9", "user %d is given an outcome of serial %d before %d of lane %d", index,
+                            serial,
                             before.getKey(), lane);
                 }
             }

@@ -22,7 +22,7 @@ class BadNetworkTests {
     private static final long STALL_NANOS_MAX = 1_000 * MILLIS;
     private static final int OUTSTANDING = 50;
     private static final Pattern DECIDED =
-            Pattern.compile(".*client-0: Decided\\[lane=0, firstTicket=\\d+, count=(\\d+).*");
+            Pattern.compile(".*client-0: Decided\\[lane=0, firstSerial=\\d+, count=(\\d+).*");
 
     /** Keeps values under way, and notes when they are decided. */
     private static final class Run {

@@ -28,7 +28,7 @@ final class RecordedLoad implements Role {
     private final DeliveryStats deliveries;
     private final long intervalNanos;
     private final int burst;
-    private final long[] lastTicket;
+    private final long[] lastSerial;
     private final int[] open;
     private long nextNanos;
     private boolean running = true;
@@ -46,7 +46,7 @@ final class RecordedLoad implements Role {
         this.deliveries = deliveries;
         this.intervalNanos = intervalNanos;
         this.burst = burst;
-        this.lastTicket = new long[client.lanes()];
+        this.lastSerial = new long[client.lanes()];
         this.open = new int[client.lanes()];
     }
 
@@ -60,7 +60,7 @@ final class RecordedLoad implements Role {
         List<String> ids = new ArrayList<>();
         for (int lane = 0; lane < open.length; lane++) {
             submit(lane, 1, nowNanos);
-            ids.add(id(lane, lastTicket[lane]));
+            ids.add(id(lane, lastSerial[lane]));
         }
         return ids;
     }
@@ -69,21 +69,21 @@ final class RecordedLoad implements Role {
         return name + "/" + lane;
     }
 
-    private String id(int lane, long ticket) {
-        return stream(lane) + "#" + ticket;
+    private String id(int lane, long serial) {
+        return stream(lane) + "#" + serial;
     }
 
     private void submit(int lane, int count, long nowNanos) {
         List<Bytes> values = new ArrayList<>(count);
         for (int i = 1; i <= count; i++) {
-            String id = id(lane, lastTicket[lane] + i);
-            history.submitted(stream(lane), lastTicket[lane] + i, id);
+            String id = id(lane, lastSerial[lane] + i);
+            history.submitted(stream(lane), lastSerial[lane] + i, id);
             values.add(Bytes.ofUtf8(Payload.of(id)));
         }
         if (!client.submit(lane, values, nowNanos).isTaken()) {
             throw new IllegalStateException("the client has no room, though few values are open");
         }
-        lastTicket[lane] += count;
+        lastSerial[lane] += count;
         open[lane] += count;
     }
 
@@ -126,20 +126,20 @@ final class RecordedLoad implements Role {
             case ClientOutput.Decided decided -> {
                 for (int i = 0; i < decided.count(); i++) {
                     int index = decided.firstIndex() < 0 ? -1 : decided.firstIndex() + i;
-                    history.acknowledged(id(decided.lane(), decided.firstTicket() + i), decided.instance(), index);
+                    history.acknowledged(id(decided.lane(), decided.firstSerial() + i), decided.instance(), index);
                 }
                 open[decided.lane()] -= decided.count();
                 deliveries.delivered(decided.count(), decided.latencyNanos(), nowNanos);
             }
             case ClientOutput.Refused refused -> {
                 for (int i = 0; i < refused.count(); i++) {
-                    history.refused(id(refused.lane(), refused.firstTicket() + i));
+                    history.refused(id(refused.lane(), refused.firstSerial() + i));
                 }
                 open[refused.lane()] -= refused.count();
             }
             case ClientOutput.Unknown unknown -> {
                 for (int i = 0; i < unknown.count(); i++) {
-                    history.unknown(id(unknown.lane(), unknown.firstTicket() + i));
+                    history.unknown(id(unknown.lane(), unknown.firstSerial() + i));
                 }
                 open[unknown.lane()] -= unknown.count();
             }

@@ -6,7 +6,7 @@ import io.synod.internal.Failure;
 import io.synod.learner.ReadPoint;
 import io.synod.role.Output;
 import io.synod.runtime.EventLoop;
-import io.synod.submission.Turns;
+import io.synod.submission.CallBatcher;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class ReadPointQuestions {
     private final EventLoop loop;
     /** By the number of the question; only the loop's thread uses it. */
     private final Map<Long, List<CompletableFuture<ReadPoint>>> waiting = new HashMap<>();
-    private final Turns<ReadPoint> shared = new Turns<>(this::ask, () -> {});
+    private final CallBatcher<ReadPoint> shared = new CallBatcher<>(this::ask, () -> {});
 
     ReadPointQuestions(Client client, EventLoop loop) {
         this.client = client;

@@ -6,7 +6,7 @@ import io.synod.internal.append.Appender;
 import io.synod.internal.append.ValueGroup;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LocalLog;
-import io.synod.submission.Turns;
+import io.synod.submission.CallBatcher;
 import io.synod.submission.ValueOutcome;
 import java.lang.reflect.Method;
 import java.security.SecureRandom;
@@ -44,7 +44,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     private final AtomicLong numbers = new AtomicLong();
     private final ConcurrentHashMap<Long, Call> calls = new ConcurrentHashMap<>();
     private final CopyLoop loop;
-    private final Turns<Long> turns;
+    private final CallBatcher<Long> turns;
     /** Of the thread that begins a turn. */
     private ValueGroup turn = new ValueGroup();
     private volatile @Nullable Call lastWithNext;
@@ -55,7 +55,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         this.entries = new MachineEntry(name);
         this.appender = appender;
         this.loop = new CopyLoop(name, copy, learners, local, caller, calls);
-        this.turns = new Turns<>(new ReadBarrier(local.readPoints()::ask, loop.progress(), ReadBarrier.PATIENCE)::pass,
+        this.turns = new CallBatcher<>(new ReadBarrier(local.readPoints()::ask, loop.progress(), ReadBarrier.PATIENCE)::pass,
                 this::submitTurn);
         loop.start();
     }

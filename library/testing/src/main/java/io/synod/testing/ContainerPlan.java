@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * @param tokenHash the SHA-256, in hexadecimal, of the token that HTTP asks for
  * @param environment variables of every container, besides those that make it a member of the cluster
  */
-record ClusterPlan(int acceptors, int proposers, int learners, int clients, KeyRing keys, String tokenHash,
+record ContainerPlan(int acceptors, int proposers, int learners, int clients, KeyRing keys, String tokenHash,
         Map<String, String> environment) {
 
     /** Where the token is in each container, which shows it to others. */
@@ -32,7 +32,7 @@ record ClusterPlan(int acceptors, int proposers, int learners, int clients, KeyR
     private static final int CLIENT_UDP = 7_900;
     private static final int HTTP_ABOVE_UDP = 1_000;
 
-    ClusterPlan {
+    ContainerPlan {
         environment = Map.copyOf(environment);
     }
 

@@ -9,13 +9,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the calls of threads that wait for them go out in turns: all commands that wait at a time, then one question for all queries. Who has an
- * outcome often calls again at once, so such threads fall into step, and their commands share an instance. Otherwise each would go out by
- * itself, and queries would wait for the commands of others all the time.
+ * Sends the calls of waiting threads in turns. One turn carries all commands that wait at that time, and another carries one question for all
+ * queries. A thread that gets its outcome often calls again at once, so such threads fall into step, and their commands share an instance.
+ * Without turns each command would go out by itself, and queries would always wait for the commands of other threads.
  *
- * <p>Whoever comes during a turn waits for a later one, so every answer is to a question that began after it was asked for. Thread-safe.
+ * <p>A call that comes during a turn waits for a later turn, so every answer is to a question that began after the call. Thread-safe.
  */
-public final class Turns<V> {
+public final class CallBatcher<V> {
 
     /** Submits a command, without waiting, and has {@code ended} run when that has its outcome. */
     @FunctionalInterface
@@ -50,11 +50,11 @@ public final class Turns<V> {
      * @param question asks, without waiting
      * @param flush is run behind the commands of each turn, and before any of the next
      */
-    public Turns(Supplier<CompletableFuture<V>> question, Runnable flush) {
+    public CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush) {
         this(question, flush, TURN_MILLIS_MAX);
     }
 
-    Turns(Supplier<CompletableFuture<V>> question, Runnable flush, long turnMillisMax) {
+    CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush, long turnMillisMax) {
         this.flush = flush;
         this.question = question;
         this.turnMillisMax = turnMillisMax;
@@ -65,8 +65,8 @@ public final class Turns<V> {
      *
      * @param turnMillisMax after so long the next turn begins, though this one is not over
      */
-    public static Turns<Void> ofCommands(Runnable flush, long turnMillisMax) {
-        return new Turns<>(() -> CompletableFuture.completedFuture(null), flush, turnMillisMax);
+    public static CallBatcher<Void> ofCommands(Runnable flush, long turnMillisMax) {
+        return new CallBatcher<>(() -> CompletableFuture.completedFuture(null), flush, turnMillisMax);
     }
 
     /** Is completed where the question's answer is. */

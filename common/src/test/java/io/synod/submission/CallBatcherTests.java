@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
-class TurnsTests {
+class CallBatcherTests {
 
     private final BlockingQueue<CompletableFuture<Integer>> questions = new LinkedBlockingQueue<>();
     private final BlockingQueue<Runnable> submitted = new LinkedBlockingQueue<>();
     /** How many commands were submitted at each flush. */
     private final BlockingQueue<Integer> flushed = new LinkedBlockingQueue<>();
-    private final Turns<Integer> turns = new Turns<>(this::question, () -> flushed.add(submitted.size()), 60_000);
+    private final CallBatcher<Integer> turns = new CallBatcher<>(this::question, () -> flushed.add(submitted.size()), 60_000);
 
     private CompletableFuture<Integer> question() {
         CompletableFuture<Integer> question = new CompletableFuture<>();
@@ -77,7 +77,7 @@ class TurnsTests {
         BlockingQueue<Integer> order = new LinkedBlockingQueue<>();
         for (int i = 0; i <= 1_000; i++) {
             int number = i;
-            Turns.Command command = ended -> {
+            CallBatcher.Command command = ended -> {
                 order.add(number);
                 ended.run();
             };
@@ -95,7 +95,7 @@ class TurnsTests {
     /** Commands wait for a leader, of which queries need none. */
     @Test
     void aCommandWithoutAnOutcomeHoldsNobodyUpForLong() throws Exception {
-        Turns<Integer> quick = new Turns<>(this::question, () -> {}, 10);
+        CallBatcher<Integer> quick = new CallBatcher<>(this::question, () -> {}, 10);
         quick.call(submitted::add);
         CompletableFuture<Integer> answered = quick.ask();
         questions.take().complete(1);
@@ -112,7 +112,7 @@ class TurnsTests {
     @Test
     void aQuestionThatCannotBeAskedFailsForThoseWhoWaitAndNotForLaterOnes() {
         List<RuntimeException> failures = new ArrayList<>(List.of(new IllegalStateException("closed")));
-        Turns<Integer> broken = new Turns<>(() -> {
+        CallBatcher<Integer> broken = new CallBatcher<>(() -> {
             if (!failures.isEmpty()) {
                 throw failures.removeFirst();
             }
@@ -129,7 +129,7 @@ class TurnsTests {
         try (ExecutorService network = Executors.newSingleThreadExecutor();
                 ExecutorService virtual = Executors.newVirtualThreadPerTaskExecutor();
                 ExecutorService platform = Executors.newCachedThreadPool()) {
-            Turns<Long> times = new Turns<>(() -> {
+            CallBatcher<Long> times = new CallBatcher<>(() -> {
                 long begun = clock.incrementAndGet();
                 return CompletableFuture.supplyAsync(() -> begun, network);
             }, () -> {});
