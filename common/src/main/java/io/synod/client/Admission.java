@@ -1,26 +1,16 @@
 package io.synod.client;
 
+import org.jspecify.annotations.Nullable;
+
 /**
- * Whether a submit call was taken. It is taken as a whole or not at all.
+ * Says whether the client took the values of a submit call. It takes all of them or none.
  *
- * @param status taken, or why not
- * @param firstSerial the serial of the first value, the next follow it; 0 when not taken
+ * @param refusal why the values were not taken, {@link RefusalReason#QUEUE_FULL} or {@link RefusalReason#TOO_LARGE}; null if they were taken
+ * @param firstSerial the serial of the first value, which the others follow; 0 if the values were not taken
  */
-public record Admission(Status status, long firstSerial) {
-
-    static final Admission FULL = new Admission(Status.FULL, 0);
-    static final Admission TOO_LARGE = new Admission(Status.TOO_LARGE, 0);
-
-    /** Whether a submit call was taken. */
-    public enum Status {
-        TAKEN,
-        /** The client's queue has no room for all of the values; nothing was taken. */
-        FULL,
-        /** A value exceeds the largest allowed size; nothing was taken. */
-        TOO_LARGE
-    }
+public record Admission(@Nullable RefusalReason refusal, long firstSerial) {
 
     public boolean isTaken() {
-        return status == Status.TAKEN;
+        return refusal == null;
     }
 }

@@ -109,17 +109,17 @@ final class Lane {
         for (int i = 0; i < values.size(); i++) {
             int length = values.get(i).length();
             if (length > settings.valueBytesMax()) {
-                return Admission.TOO_LARGE;
+                return new Admission(RefusalReason.TOO_LARGE, 0);
             }
             bytes += length;
         }
         boolean fits = outstanding.waitingBytes() + bytes <= settings.queueBytesMax()
                 || outstanding.waitingValues() == 0 && values.size() == 1;
         if (values.size() > room() || !fits) {
-            return Admission.FULL;
+            return new Admission(RefusalReason.QUEUE_FULL, 0);
         }
         counters.submitted(values.size());
-        return new Admission(Admission.Status.TAKEN, outstanding.take(values, key, bytes, nowNanos));
+        return new Admission(null, outstanding.take(values, key, bytes, nowNanos));
     }
 
     /** Draws a nonce; the opening entry is sent in the next {@link #onRound}. */

@@ -3,15 +3,15 @@ package io.synod.client;
 import io.synod.protocol.message.SubmitRefused;
 
 /**
- * Why a value is certainly not delivered, now or later. Except for {@link #SESSION_ENDED} and {@link #KEY_OF_ANOTHER_VALUE} it is
- * not in the log and never will be.
+ * Says why a value is certainly not delivered, now or later. Except for {@link #SESSION_ENDED} and {@link #KEY_OF_ANOTHER_VALUE} the value is
+ * not in the log and never will be. The library, the command line, HTTP and the WebSocket each translate this one type for their users.
  */
 public enum RefusalReason {
     /** The proposers, or the acceptors behind them, had no room until the deadline. */
     OVERLOADED,
     /** There was no leader until the deadline. */
     NO_LEADER,
-    /** The value exceeds the largest size that the proposers allow. */
+    /** The value exceeds the largest size that the client or the proposers allow. */
     TOO_LARGE,
     /** The proposers did not understand the value's entry. */
     MALFORMED,
@@ -21,6 +21,8 @@ public enum RefusalReason {
     SESSION_ENDED,
     /** Its idempotency key is remembered with another value. */
     KEY_OF_ANOTHER_VALUE,
+    /** Too many values waited at the client, which did not take this one. */
+    QUEUE_FULL,
     /** The client node has stopped or failed, and did not take the value. */
     NOT_RUNNING;
 

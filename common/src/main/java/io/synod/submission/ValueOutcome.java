@@ -8,7 +8,7 @@ import io.synod.protocol.SessionId;
 public sealed interface ValueOutcome {
 
     /**
-     * It was delivered.
+     * The value was delivered.
      *
      * @param log the log
      * @param instance the instance
@@ -16,23 +16,23 @@ public sealed interface ValueOutcome {
      */
     record Decided(LogId log, long instance, int index) implements ValueOutcome {}
 
-    /** It is certainly not delivered, and never will be. */
-    record Refused(RefusalReason reason) implements ValueOutcome {}
+    /**
+     * The value is certainly not delivered, and never will be.
+     *
+     * @param detail why the node ended, for {@link RefusalReason#NOT_RUNNING}; otherwise empty
+     */
+    record Refused(RefusalReason reason, String detail) implements ValueOutcome {
 
-    /** It may be in the log, or come into it yet: it has this number in this session. */
+        public Refused(RefusalReason reason) {
+            this(reason, "");
+        }
+    }
+
+    /** The value may be in the log, or may still come into it. It has this number in this session. */
     record Unknown(SessionId session, long number) implements ValueOutcome {}
 
     /** The node failed before it knew: the value may be in the log, or come into it yet. */
     record NodeFailed(String why) implements ValueOutcome {}
-
-    /** It was not taken: too many wait. */
-    record Overloaded() implements ValueOutcome {}
-
-    /** It was not taken: it exceeds the largest size. */
-    record TooLarge() implements ValueOutcome {}
-
-    /** It was not taken: the node has stopped, or failed. */
-    record NotRunning(String why) implements ValueOutcome {}
 
     /** Returns the outcome of the value that is so many places behind this one's, in a range that has one outcome. */
     default ValueOutcome further(int values) {

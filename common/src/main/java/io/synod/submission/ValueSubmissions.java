@@ -3,6 +3,7 @@ package io.synod.submission;
 import io.synod.client.Admission;
 import io.synod.client.Client;
 import io.synod.client.ClientOutput;
+import io.synod.client.RefusalReason;
 import io.synod.client.ValueKey;
 import io.synod.protocol.Bytes;
 import io.synod.role.Output;
@@ -31,6 +32,7 @@ public final class ValueSubmissions implements OutputSink {
     private static final int WAITING_MAX = 1 << 17;
     /** The one lane: values of all threads share a session, and so blocks and datagrams. */
     private static final int LANE = 0;
+    private static final ValueOutcome QUEUE_FULL = new ValueOutcome.Refused(RefusalReason.QUEUE_FULL);
 
     /** Is told what became of values that were submitted by one call; must not wait. */
     @FunctionalInterface
@@ -108,9 +110,9 @@ public final class ValueSubmissions implements OutputSink {
     }
 
     /**
-     * Submits values in their order. Those without keys are taken all or none.
+     * Submits values in their order. A value that is too large is refused alone. Otherwise values without keys are taken all or none.
      *
-     * @param values at least one, none larger than a value may be; not to be changed afterwards
+     * @param values at least one; not to be changed afterwards
      * @param keys the idempotency key of each value, null if none has one
      * @param outcomes told once of each value, on the loop's thread, or on this one when it is not taken
      */
@@ -119,7 +121,7 @@ public final class ValueSubmissions implements OutputSink {
         int before = waiting.getAndIncrement();
         if (before >= WAITING_MAX) {
             waiting.decrementAndGet();
-            outcomes.accept(0, values.size(), new ValueOutcome.Overloaded());
+            outcomes.accept(0, values.size(), QUEUE_FULL);
             return;
         }
         arrivals.add(arrival);
@@ -161,8 +163,8 @@ public final class ValueSubmissions implements OutputSink {
 
     private void refuseAll(EventLoop target) {
         ValueOutcome why = hasEnded(target)
-                ? new ValueOutcome.NotRunning(whyEnded(target))
-                : new ValueOutcome.Overloaded();
+                ? new ValueOutcome.Refused(RefusalReason.NOT_RUNNING, whyEnded(target))
+                : QUEUE_FULL;
         int taken;
         do {
             taken = 0;
@@ -205,16 +207,27 @@ public final class ValueSubmissions implements OutputSink {
             if (all.isTaken()) {
                 pending.addLast(new Pending(serial, count, arrival.outcomes));
                 serial += count;
-                continue;
-            }
-            Admission one = unkeyed.size() == 1 ? all : client.submit(LANE, arrival.values, nowNanos);
-            if (one.isTaken()) {
-                pending.addLast(new Pending(one.firstSerial(), count, arrival.outcomes));
             } else {
-                arrival.outcomes.accept(0, count, notTaken(one));
+                takeAlone(arrival.values, arrival.outcomes, nowNanos);
             }
         }
         unkeyed.clear();
+    }
+
+    /** Submits the values of one call. If one of them is too large, each is submitted by itself, so that only that one is refused. */
+    private void takeAlone(List<Bytes> values, Outcomes outcomes, long nowNanos) {
+        Admission admission = client.submit(LANE, values, nowNanos);
+        RefusalReason refusal = admission.refusal();
+        if (refusal == null) {
+            pending.addLast(new Pending(admission.firstSerial(), values.size(), outcomes));
+        } else if (refusal == RefusalReason.TOO_LARGE && values.size() > 1) {
+            for (int i = 0; i < values.size(); i++) {
+                int at = i;
+                takeAlone(List.of(values.get(i)), (_, _, outcome) -> outcomes.accept(at, 1, outcome), nowNanos);
+            }
+        } else {
+            outcomes.accept(0, values.size(), new ValueOutcome.Refused(refusal));
+        }
     }
 
     /** Submits all; if that makes the node fail, nobody else knows of them. */
@@ -246,17 +259,13 @@ public final class ValueSubmissions implements OutputSink {
                 continue;
             }
             Admission admission = client.submit(LANE, keys.get(i), arrival.values.get(i), nowNanos);
-            if (admission.isTaken()) {
+            RefusalReason refusal = admission.refusal();
+            if (refusal == null) {
                 keyed.begin(admission.firstSerial(), keys.get(i), outcome);
             } else {
-                outcome.accept(notTaken(admission));
+                outcome.accept(new ValueOutcome.Refused(refusal));
             }
         }
-    }
-
-    private static ValueOutcome notTaken(Admission admission) {
-        return admission.status() == Admission.Status.TOO_LARGE ? new ValueOutcome.TooLarge()
-                : new ValueOutcome.Overloaded();
     }
 
     @Override

@@ -105,7 +105,7 @@ class ClientPaperTests {
     @Test
     void refusesAValueAboveTheLargestSizeBeforeItTakesAnyOfTheCall() {
         ScriptedCluster small = ScriptedCluster.open(SETTINGS.withValueBytesMax(10));
-        assertThat(small.submit(0, List.of(bytes(3), bytes(11))).status()).isEqualTo(Admission.Status.TOO_LARGE);
+        assertThat(small.submit(0, List.of(bytes(3), bytes(11))).refusal()).isEqualTo(RefusalReason.TOO_LARGE);
         assertThat(small.takeSent()).isEmpty();
         assertThat(small.submit(0, List.of(bytes(10))).firstSerial()).isEqualTo(1);
     }
@@ -136,7 +136,7 @@ class ClientPaperTests {
         ScriptedCluster narrow = ScriptedCluster.open(SETTINGS.withWindow(1, 1 << 20).withQueue(2, 1 << 20));
         assertThat(narrow.submit("1").isTaken()).isTrue();
         assertThat(narrow.submit("2", "3").isTaken()).isTrue();
-        assertThat(narrow.submit("4").status()).isEqualTo(Admission.Status.FULL);
+        assertThat(narrow.submit("4").refusal()).isEqualTo(RefusalReason.QUEUE_FULL);
         narrow.decide(narrow.takeOne());
         assertThat(narrow.submit("4").isTaken()).isTrue();
     }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.client.Client;
 import io.synod.client.ClientOutput;
 import io.synod.client.ClientSettings;
+import io.synod.client.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
+import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.SessionId;
 import io.synod.runtime.DatagramHandler;
@@ -112,6 +114,23 @@ class ValueSubmissionsTests {
         loop.stop();
     }
 
+    @Test
+    void aValueThatIsTooLargeIsRefusedAlone() throws Exception {
+        EventLoop loop = start();
+        List<String> told = new CopyOnWriteArrayList<>();
+        submissions.submit(values("a", "x".repeat(ProtocolLimits.VALUE_BYTES_USUAL + 1), "b"), null,
+                (first, count, outcome) -> told.add(first + "+" + count + " " + outcome));
+        loop.call((_, _) -> {
+            submissions.accept(new ClientOutput.Decided(0, 1, 2, 42, 7, 0));
+            return 0;
+        }).get(10, TimeUnit.SECONDS);
+        assertThat(told).containsExactly(
+                "1+1 " + new ValueOutcome.Refused(RefusalReason.TOO_LARGE),
+                "0+1 " + new ValueOutcome.Decided(client.logId(), 42, 7),
+                "2+1 " + new ValueOutcome.Decided(client.logId(), 42, 8));
+        loop.stop();
+    }
+
     /** Nobody would ever say what became of them. */
     @Test
     void valuesThatMakeTheNodeFailGetAnOutcomeAndLaterOnesToo() throws Exception {
@@ -121,7 +140,7 @@ class ValueSubmissionsTests {
         assertThat(first.get(10, TimeUnit.SECONDS)).isInstanceOf(ValueOutcome.NodeFailed.class);
         for (int i = 0; i < 3; i++) {
             assertThat(submissions.submit(Bytes.ofUtf8("later"), null).get(10, TimeUnit.SECONDS))
-                    .isInstanceOfAny(ValueOutcome.NodeFailed.class, ValueOutcome.NotRunning.class);
+                    .isInstanceOfAny(ValueOutcome.NodeFailed.class, ValueOutcome.Refused.class);
         }
     }
 
@@ -139,6 +158,6 @@ class ValueSubmissionsTests {
         assertThat(value.get(10, TimeUnit.SECONDS)).isEqualTo(failed);
         assertThat(keyed.get(10, TimeUnit.SECONDS)).isEqualTo(failed);
         assertThat(submissions.submit(Bytes.ofUtf8("c"), null).get(10, TimeUnit.SECONDS))
-                .isEqualTo(new ValueOutcome.NotRunning(why));
+                .isEqualTo(new ValueOutcome.Refused(RefusalReason.NOT_RUNNING, why));
     }
 }

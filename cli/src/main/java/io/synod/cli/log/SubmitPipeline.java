@@ -144,7 +144,7 @@ final class SubmitPipeline implements AutoCloseable {
     private void take(List<Bytes> group, long nowNanos) {
         Admission admission = clients[0].submit(0, group, nowNanos);
         if (!admission.isTaken()) {
-            fail(new IllegalStateException("the client took " + group.size() + " values not: " + admission.status()));
+            fail(new IllegalStateException("the client took " + group.size() + " values not: " + admission.refusal()));
         }
     }
 

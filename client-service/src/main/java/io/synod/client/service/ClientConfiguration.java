@@ -16,6 +16,7 @@ import io.synod.node.NodeIdentity;
 import io.synod.observability.NodeViews;
 import io.synod.protocol.SessionLimits;
 import io.synod.runtime.EventLoop;
+import io.synod.submission.ByteBudget;
 import io.synod.submission.ValueSubmissions;
 import java.time.Duration;
 import org.springframework.beans.factory.ObjectProvider;

@@ -47,11 +47,8 @@ record OutcomeRun(Status status, long number, int count, long instance, int inde
             case ValueOutcome.Decided decided ->
                     new OutcomeRun(Status.DECIDED, number, count, decided.instance(), Math.max(decided.index(), -1));
             case ValueOutcome.Unknown _, ValueOutcome.NodeFailed _ -> without(Status.UNKNOWN, number, count);
-            case ValueOutcome.Overloaded _ -> without(Status.OVERLOADED, number, count);
-            case ValueOutcome.TooLarge _ -> without(Status.TOO_LARGE, number, count);
-            case ValueOutcome.NotRunning _ -> without(Status.NOT_SUBMITTED, number, count);
             case ValueOutcome.Refused refused -> without(switch (refused.reason()) {
-                case OVERLOADED -> Status.OVERLOADED;
+                case OVERLOADED, QUEUE_FULL -> Status.OVERLOADED;
                 case TOO_LARGE -> Status.TOO_LARGE;
                 case KEY_OF_ANOTHER_VALUE -> Status.KEY_OF_ANOTHER_VALUE;
                 case NO_LEADER, MALFORMED, NOT_SENT, SESSION_ENDED, NOT_RUNNING -> Status.NOT_SUBMITTED;

@@ -1,5 +1,6 @@
 package io.synod.client.service;
 
+import io.synod.client.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.submission.CallBatcher;
 import io.synod.submission.ValueOutcome;
@@ -55,7 +56,7 @@ final class PostedValues {
     }
 
     /**
-     * Submits a value that is not too large.
+     * Submits a value.
      *
      * @param key its idempotency key, null for none. With one it takes no turn, which it would hold up until a learner answers
      */
@@ -105,7 +106,8 @@ final class PostedValues {
         target.submit(all.stream().map(Posted::value).toList(), null, (first, count, outcome) -> {
             for (int i = 0; i < count; i++) {
                 Posted one = all.get(first + i);
-                if (count > 1 && outcome instanceof ValueOutcome.Overloaded) {
+                if (count > 1 && outcome instanceof ValueOutcome.Refused refused
+                        && refused.reason() == RefusalReason.QUEUE_FULL) {
                     // There may be room for some.
                     submitTogether(List.of(one));
                 } else {

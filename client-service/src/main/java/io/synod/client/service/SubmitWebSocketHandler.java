@@ -64,7 +64,7 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
             throw new IllegalStateException("a WebSocket of another server");
         }
         String keys = socket.getAttributes().get(SubmitHandshake.KEYS) instanceof String given ? given : null;
-        Submitter submitter = new Submitter(socket, session.getBasicRemote(), submitters, keys, valueBytesMax);
+        Submitter submitter = new Submitter(socket, session.getBasicRemote(), submitters, keys);
         socket.getAttributes().put(INCOMING, new Incoming(submitter));
         submitter.start();
     }
@@ -140,7 +140,7 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
             }
             if (incoming.held + length > max) {
                 why = CloseStatus.TOO_BIG_TO_PROCESS.withReason("a frame has at most " + max + " bytes");
-            } else if (submitters.frames().take(length)) {
+            } else if (submitters.frames().tryTake(length)) {
                 incoming.held += length;
                 return true;
             } else {

@@ -40,7 +40,6 @@ final class Submitter implements EndingWebSocket {
     private final RemoteEndpoint.Basic remote;
     private final Submitters submitters;
     private final @Nullable String keys;
-    private final int valueBytesMax;
     private final LinkedBlockingQueue<OutcomeRun> outcomes = new LinkedBlockingQueue<>();
     private final Semaphore window = new Semaphore(WINDOW);
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -50,17 +49,12 @@ final class Submitter implements EndingWebSocket {
     private volatile boolean gone;
     private volatile SubmitFormat format = JsonSubmitFormat.outcomes();
 
-    /**
-     * @param keys what the idempotency key of each value begins with, null to submit without
-     * @param valueBytesMax the largest value, in bytes
-     */
-    Submitter(WebSocketSession socket, RemoteEndpoint.Basic remote, Submitters submitters, @Nullable String keys,
-            int valueBytesMax) {
+    /** @param keys what the idempotency key of each value begins with, null to submit without */
+    Submitter(WebSocketSession socket, RemoteEndpoint.Basic remote, Submitters submitters, @Nullable String keys) {
         this.socket = socket;
         this.remote = remote;
         this.submitters = submitters;
         this.keys = keys;
-        this.valueBytesMax = valueBytesMax;
     }
 
     void start() {
@@ -125,22 +119,8 @@ final class Submitter implements EndingWebSocket {
             outcomes.add(NOTHING);
             return;
         }
-        int from = 0;
-        for (int i = 0; i < values.size(); i++) {
-            if (values.get(i).length() > valueBytesMax) {
-                submitAll(number + from, values.subList(from, i));
-                outcomes.add(OutcomeRun.without(OutcomeRun.Status.TOO_LARGE, number + i, 1));
-                from = i + 1;
-            }
-        }
-        submitAll(number + from, values.subList(from, values.size()));
-    }
-
-    private void submitAll(long number, List<Bytes> values) throws InterruptedException {
-        if (!values.isEmpty()) {
-            submitters.submit(values, keys == null ? null : keys(keys, number, values.size()),
-                    (first, count, outcome) -> outcomes.add(OutcomeRun.of(number + first, count, outcome)));
-        }
+        submitters.submit(values, keys == null ? null : keys(keys, number, values.size()),
+                (first, count, outcome) -> outcomes.add(OutcomeRun.of(number + first, count, outcome)));
     }
 
     private static List<Bytes> keys(String prefix, long number, int count) {

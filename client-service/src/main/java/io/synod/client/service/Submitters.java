@@ -2,6 +2,7 @@ package io.synod.client.service;
 
 import io.synod.http.EndingWebSocket;
 import io.synod.protocol.Bytes;
+import io.synod.submission.ByteBudget;
 import io.synod.submission.ValueOutcome;
 import io.synod.submission.ValueSubmissions;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.synod.http.ProblemJson;
 import io.synod.http.ProblemType;
 import io.synod.http.Problems;
 import io.synod.protocol.Bytes;
+import io.synod.submission.ByteBudget;
 import io.synod.submission.ValueOutcome;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
@@ -113,11 +114,12 @@ final class ValuesServlet extends HttpServlet {
         Bytes key = IdempotencyKeyHeader.key(request);
         long announced = request.getContentLengthLong();
         if (announced > valueBytesMax) {
+            // The client would refuse the value too, but only after all of it had been read into memory.
             return tooLarge(announced + " bytes");
         }
         // A body that does not say how long it is may be as long as a value may be.
         long bytes = announced < 0 ? valueBytesMax : announced;
-        if (!budget.take(bytes)) {
+        if (!budget.tryTake(bytes)) {
             return overloaded("Too many bytes of values wait at this client (paxos.client.queue-bytes-max).");
         }
         try {
@@ -158,13 +160,9 @@ final class ValuesServlet extends HttpServlet {
             // The index is null when values of others come before it in the instance, and no learner told in time how many.
             case ValueOutcome.Decided decided -> "{\"instance\":" + decided.instance() + ",\"index\":"
                     + (decided.index() < 0 ? "null" : String.valueOf(decided.index())) + "}";
-            case ValueOutcome.TooLarge _ -> tooLarge("more");
-            case ValueOutcome.Overloaded _ -> overloaded("Too many values wait at this client.");
-            case ValueOutcome.NotRunning stopped ->
-                    notSubmitted("NOT_RUNNING", "This client does not run: " + stopped.why());
             case ValueOutcome.NodeFailed failed ->
                     unknown("This client failed: " + failed.why() + "; the value may be decided.", null, null);
-            case ValueOutcome.Refused refused -> refused(refused.reason());
+            case ValueOutcome.Refused refused -> refused(refused.reason(), refused.detail());
             case ValueOutcome.Unknown unknown -> unknown(
                     "The deadline passed; the value may be decided, or may yet be.",
                     unknown.session().toString(),
@@ -172,14 +170,15 @@ final class ValuesServlet extends HttpServlet {
         };
     }
 
-    private ProblemDetail refused(RefusalReason reason) {
+    private ProblemDetail refused(RefusalReason reason, String detail) {
         return switch (reason) {
             case TOO_LARGE -> tooLarge("more");
             case OVERLOADED -> overloaded("The proposers had no room until the deadline.");
+            case QUEUE_FULL -> overloaded("Too many values wait at this client.");
             case NO_LEADER -> notSubmitted(reason.name(), "No proposer led until the deadline.");
             case MALFORMED -> notSubmitted(reason.name(), "The proposers did not understand the client.");
             case NOT_SENT -> notSubmitted(reason.name(), "It was not sent until the deadline.");
-            case NOT_RUNNING -> notSubmitted(reason.name(), "This client does not run.");
+            case NOT_RUNNING -> notSubmitted(reason.name(), "This client does not run: " + detail);
             case SESSION_ENDED -> notSubmitted(reason.name(), "The client's session ended before it was delivered.");
             case KEY_OF_ANOTHER_VALUE -> Problems.of(
                     HttpStatus.UNPROCESSABLE_CONTENT,

@@ -2,6 +2,7 @@ package io.synod.client.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.client.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.submission.ValueOutcome;
@@ -100,10 +101,10 @@ class PostedValuesTests {
 
     @Test
     void withoutRoomForAllEachIsTriedAlone() throws Exception {
-        submitted.take().outcomes().accept(0, 2, new ValueOutcome.Overloaded());
+        submitted.take().outcomes().accept(0, 2, new ValueOutcome.Refused(RefusalReason.QUEUE_FULL));
         submitted.take().outcomes().accept(0, 1, decided(3));
-        submitted.take().outcomes().accept(0, 1, new ValueOutcome.Overloaded());
-        assertThat(outcomes).map(CompletableFuture::join).containsExactly(decided(3), new ValueOutcome.Overloaded());
+        submitted.take().outcomes().accept(0, 1, new ValueOutcome.Refused(RefusalReason.QUEUE_FULL));
+        assertThat(outcomes).map(CompletableFuture::join).containsExactly(decided(3), new ValueOutcome.Refused(RefusalReason.QUEUE_FULL));
     }
 
     @Test

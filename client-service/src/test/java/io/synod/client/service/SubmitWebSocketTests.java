@@ -218,8 +218,9 @@ class SubmitWebSocketTests {
     void aValueThatIsTooLargeIsRefusedAlone() throws Exception {
         WebSocket socket = open("");
         socket.sendText("{\"number\":1,\"values\":[\"a\",\"" + "x".repeat(65_537) + "\",\"b\"]}", true).join();
-        assertThat(next().values()).isEqualTo(bytes("a"));
-        assertThat(next().values()).isEqualTo(bytes("b"));
+        Submitted all = next();
+        assertThat(all.values()).isEqualTo(bytes("a", "x".repeat(65_537), "b"));
+        all.outcomes().accept(1, 1, new ValueOutcome.Refused(RefusalReason.TOO_LARGE));
         assertThat(received.next()).isEqualTo("{\"outcomes\":[{\"number\":2,\"count\":1,\"problem\":\"too-large\"}]}");
         socket.abort();
     }

@@ -10,6 +10,7 @@ import io.synod.protocol.Digest;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.QuotedKey;
+import io.synod.submission.ByteBudget;
 import io.synod.submission.ValueOutcome;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -101,14 +102,14 @@ class ValuesServletTests {
 
     @Test
     void aFullClientAsksToTryAgainLater() {
-        MvcTestResult result = post(new ValueOutcome.Overloaded(), "hello");
+        MvcTestResult result = post(new ValueOutcome.Refused(RefusalReason.QUEUE_FULL), "hello");
         assertProblem(result, 429, "urn:synod:problem:overloaded");
         assertThat(result).hasHeader("Retry-After", "1");
     }
 
     @Test
     void l2ABodyIsReadOnlyWhereThereIsRoomForItsBytes() {
-        assertThat(budget.take(2 * VALUE_BYTES_MAX - 4)).isTrue();
+        assertThat(budget.tryTake(2 * VALUE_BYTES_MAX - 4)).isTrue();
         assertProblem(post(new ValueOutcome.Decided(new LogId(1), 7, 2), "hello"), 429, "urn:synod:problem:overloaded");
         assertThat(submitted).isEmpty();
         assertThat(post(new ValueOutcome.Decided(new LogId(1), 7, 2), "four")).hasStatus(201);
@@ -139,7 +140,7 @@ class ValuesServletTests {
             assertProblem(result, 503, "urn:synod:problem:not-submitted");
             assertThat(result).bodyJson().extractingPath("$.reason").isEqualTo(reason.name());
         }
-        assertProblem(post(new ValueOutcome.NotRunning("FAILED"), "a"), 503, "urn:synod:problem:not-submitted");
+        assertProblem(post(new ValueOutcome.Refused(RefusalReason.NOT_RUNNING, "FAILED"), "a"), 503, "urn:synod:problem:not-submitted");
     }
 
     @Test

@@ -58,10 +58,7 @@ public sealed class Failure extends RuntimeException {
     public static @Nullable Failure of(ValueOutcome outcome) {
         return switch (outcome) {
             case ValueOutcome.Decided _ -> null;
-            case ValueOutcome.Refused(RefusalReason reason) -> new Refused(reason, explain(reason));
-            case ValueOutcome.TooLarge _ -> of(new ValueOutcome.Refused(RefusalReason.TOO_LARGE));
-            case ValueOutcome.Overloaded _ -> of(new ValueOutcome.Refused(RefusalReason.OVERLOADED));
-            case ValueOutcome.NotRunning(String why) -> new Refused(RefusalReason.NOT_RUNNING, "closed: " + why);
+            case ValueOutcome.Refused refused -> new Refused(refused.reason(), explain(refused));
             case ValueOutcome.NodeFailed(String why) -> new OutcomeUnknown(why + "; the value may be in the log");
             case ValueOutcome.Unknown unknown ->
                     new OutcomeUnknown("nobody answered in time; the value may be in the log (session "
@@ -69,11 +66,12 @@ public sealed class Failure extends RuntimeException {
         };
     }
 
-    private static String explain(RefusalReason reason) {
-        return switch (reason) {
+    private static String explain(ValueOutcome.Refused refused) {
+        return switch (refused.reason()) {
             case TOO_LARGE -> "the value exceeds the largest size (paxos.limits.value-bytes-max)";
             case KEY_OF_ANOTHER_VALUE -> "the key stands for another value, and a key names one value";
-            case NOT_RUNNING -> "closed";
+            case NOT_RUNNING -> "closed: " + refused.detail();
+            case QUEUE_FULL -> "too many values wait in this process; the value is not in the log";
             case NO_LEADER -> untilDeadline("no proposer led");
             case OVERLOADED -> untilDeadline("proposers or acceptors had no room");
             case NOT_SENT -> untilDeadline("nobody answered");

@@ -5,6 +5,7 @@ import io.synod.client.ClientSettings;
 import io.synod.cluster.ClientNode;
 import io.synod.cluster.ClusterFile;
 import io.synod.internal.Failure;
+import io.synod.submission.ByteBudget;
 import io.synod.submission.ValueOutcome;
 import io.synod.submission.ValueSubmissions;
 import java.io.IOException;
@@ -28,13 +29,12 @@ public final class Appender implements AutoCloseable {
     private final Callbacks callbacks;
     /** Where outcomes are told. */
     private final Executor outcomes;
-    private final int valueBytesMax;
     /** Of the thread of the callbacks. */
     private ValueGroup putOff = new ValueGroup();
     private ValueGroup held = new ValueGroup();
     /** True until what was held has been sent, so that nothing overtakes it. */
     private volatile boolean holds;
-    private final Room room = new Room(UNDER_WAY_BYTES);
+    private final ByteBudget budget = new ByteBudget(UNDER_WAY_BYTES);
     private final LongAdder decided = new LongAdder();
     private final LongAdder refused = new LongAdder();
     private final LongAdder unknown = new LongAdder();
@@ -45,7 +45,6 @@ public final class Appender implements AutoCloseable {
         this.submissions = new ValueSubmissions(client, node::loop);
         this.callbacks = callbacks;
         this.outcomes = forApplication ? this::callBack : Runnable::run;
-        this.valueBytesMax = settings.valueBytesMax();
         node.addOutputs(submissions);
     }
 
@@ -77,32 +76,21 @@ public final class Appender implements AutoCloseable {
         if (callbacks.isThisThread()) {
             putOff(value, key, outcome);
         } else {
-            ValueGroup one = new ValueGroup();
-            add(one, value, key, outcome);
-            submit(one);
+            submit(new ValueGroup().add(value, key, outcome));
         }
     }
 
-    /** Waits until there is room for a value, and takes it for {@link #add}. */
+    /** Waits until there is room for a value, and takes it for a value of a {@link ValueGroup}. */
     public void takeRoom(byte[] value) throws InterruptedException {
-        if (room.taken() >= UNDER_WAY_BYTES) {
+        if (budget.isUsedUp()) {
             node.loop().beforeWaiting();
         }
-        room.take(ValueGroup.roomOf(value.length));
+        budget.take(ValueGroup.roomOf(value.length));
     }
 
     /** Gives back the room of a value that is not submitted. */
     public void giveRoom(byte[] value) {
-        room.give(ValueGroup.roomOf(value.length));
-    }
-
-    /** Adds a value for which room was taken to a group; one that is too large is refused alone. */
-    public void add(ValueGroup group, byte[] value, @Nullable String key, Consumer<ValueOutcome> outcome) {
-        if (value.length <= valueBytesMax) {
-            group.add(value, key, outcome);
-        } else {
-            send(new ValueGroup().add(value, key, outcome));
-        }
+        budget.give(ValueGroup.roomOf(value.length));
     }
 
     /** Waits for room, and keeps a command back to go ahead of whatever any thread submits next. Not where values have keys. */
@@ -112,7 +100,7 @@ public final class Appender implements AutoCloseable {
             submitPutOff();
         }
         synchronized (this) {
-            add(held, value, null, outcome);
+            held.add(value, null, outcome);
             holds = true;
         }
     }
@@ -136,7 +124,7 @@ public final class Appender implements AutoCloseable {
             return;
         }
         submissions.submit(group.values(), group.keys(), (first, count, outcome) -> {
-            room.give(group.room(first, count));
+            budget.give(group.room(first, count));
             counterOf(outcome).add(count);
             outcomes.execute(() -> group.tell(first, count, outcome));
         });
@@ -149,7 +137,7 @@ public final class Appender implements AutoCloseable {
         if (putOff.isEmpty()) {
             callbacks.putOff(this::submitPutOff);
         }
-        add(putOff, value, key, outcome);
+        putOff.add(value, key, outcome);
         // The next one may wait for room, which must not be taken by what waits here.
         if (putOff.room() >= PUT_OFF_BYTES_MAX) {
             submitPutOff();
@@ -181,7 +169,7 @@ public final class Appender implements AutoCloseable {
         return switch (outcome) {
             case ValueOutcome.Decided _ -> decided;
             case ValueOutcome.Unknown _, ValueOutcome.NodeFailed _ -> unknown;
-            default -> refused;
+            case ValueOutcome.Refused _ -> refused;
         };
     }
 
@@ -212,7 +200,7 @@ public final class Appender implements AutoCloseable {
 
     /** Returns how many bytes the values without an outcome count. */
     public long bytesUnderWay() {
-        return room.taken();
+        return budget.taken();
     }
 
     @Override
@@ -220,6 +208,6 @@ public final class Appender implements AutoCloseable {
         submit(new ValueGroup());
         node.loop().beforeWaiting();
         node.close();
-        room.close();
+        budget.close();
     }
 }

@@ -32,7 +32,7 @@ public final class ValueGroup {
     }
 
     /** Adds a value that it {@link #takes}. */
-    ValueGroup add(byte[] value, @Nullable String key, Consumer<ValueOutcome> receiver) {
+    public ValueGroup add(byte[] value, @Nullable String key, Consumer<ValueOutcome> receiver) {
         values.add(Bytes.wrap(value));
         if (key != null) {
             keys.add(Bytes.ofUtf8(key));

@@ -129,7 +129,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         }
         waiting.whenEnded(ended);
         calls.put(number, waiting);
-        appender.add(turn, entry, null, outcome -> decided(number, waiting, outcome));
+        turn.add(entry, null, outcome -> decided(number, waiting, outcome));
         requireOutcome(number, waiting);
     }
 

@@ -1,4 +1,4 @@
-package io.synod.internal.append;
+package io.synod.submission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,18 +7,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
-class RoomTests {
+class ByteBudgetTests {
 
     @Test
-    void whoFindsNoRoomWaitsUntilThereIs() throws Exception {
-        Room room = new Room(10);
+    void aTakerThatDoesNotWaitGetsOnlyWhatFitsUnlessItIsAlone() {
+        ByteBudget budget = new ByteBudget(10);
+        assertThat(budget.tryTake(25)).isTrue();
+        assertThat(budget.tryTake(1)).isFalse();
+        budget.give(19);
+        assertThat(budget.tryTake(5)).isFalse();
+        assertThat(budget.tryTake(4)).isTrue();
+        assertThat(budget.taken()).isEqualTo(10);
+    }
+
+    @Test
+    void aTakerWaitsWhileTheBudgetIsUsedUp() throws Exception {
+        ByteBudget budget = new ByteBudget(10);
         AtomicLong taken = new AtomicLong();
         Thread[] threads = new Thread[4];
         for (int i = 0; i < threads.length; i++) {
             threads[i] = Thread.ofPlatform().start(() -> {
                 try {
                     for (int n = 0; n < 10_000; n++) {
-                        room.take(4);
+                        budget.take(4);
                         taken.addAndGet(4);
                     }
                 } catch (InterruptedException e) {
@@ -31,7 +42,7 @@ class RoomTests {
             long there = taken.get() - given;
             assertThat(there).isLessThanOrEqualTo(10 + 4 * 4);
             if (there > 0) {
-                room.give(there);
+                budget.give(there);
                 given += there;
             }
         }
