@@ -1,9 +1,14 @@
 package io.synod.cli.log;
 
 import io.synod.protocol.Bytes;
+import io.synod.protocol.SessionId;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes {@code instance:index<TAB>value} lines, the value with its control characters made visible. Thread-safe. */
 final class PositionWriter {
@@ -33,6 +38,18 @@ final class PositionWriter {
         ascii(index < 0 ? "-" : Integer.toString(index));
         buffer[used++] = '\t';
         writeLine(ControlCharacters.escape(value));
+    }
+
+    /** Writes a line with the object that {@code GET /api/values} has for the value. */
+    void writeJson(long instance, int index, SessionId session, long number, Bytes value) throws IOException {
+        ObjectNode json = JsonNodeFactory.instance.objectNode()
+                .put("instance", instance).put("index", index).put("session", session.toString()).put("number", number);
+        try {
+            json.put("value", StandardCharsets.UTF_8.newDecoder().decode(value.buffer()).toString());
+        } catch (CharacterCodingException _) {
+            json.put("value", Base64.getEncoder().encodeToString(value.toByteArray())).put("encoding", "base64");
+        }
+        writeLine(Bytes.ofUtf8(ControlCharacters.escapeJson(json.toString())));
     }
 
     /** Writes bytes and a line feed. */

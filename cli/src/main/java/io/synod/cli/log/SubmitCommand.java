@@ -1,23 +1,30 @@
 package io.synod.cli.log;
 
+import io.synod.cli.shared.ClientProcess;
 import io.synod.cli.shared.ClusterOption;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.client.ClientSettings;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.LineReader;
 import io.synod.cluster.Ranges;
+import io.synod.internal.Failure;
+import io.synod.internal.append.Appender;
+import io.synod.internal.append.Callbacks;
+import io.synod.learner.LearnerView;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.SessionLimits;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,6 +46,8 @@ public final class SubmitCommand implements Callable<Integer> {
     private static final int BATCH_LINES_MAX = 1_024;
     private static final String RAW_HINT = "; --raw submits bytes as they are";
     private static final int OUTSTANDING_MAX = 16_384;
+    private static final long WINDOW_BYTES = 8L << 20;
+    private static final long PATIENCE_SECONDS = 2;
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
@@ -81,60 +90,105 @@ public final class SubmitCommand implements Callable<Integer> {
             description = "The proposer to begin with. Default: ${DEFAULT-VALUE}.")
     private int proposer;
 
+    private long submitted;
     private boolean stoppedEarly;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         Ranges.within("--outstanding", outstanding, 1, OUTSTANDING_MAX);
         ClusterFile file = cluster.read();
-        SubmitPipeline.Options options = new SubmitPipeline.Options(outstanding, proposer, deadline.toNanos(), quiet);
+        ClientSettings settings = settings(file);
         PrintWriter err = spec.commandLine().getErr();
-        // It belongs to the process, and stays open until that ends.
-        OutputStream out = new FileOutputStream(FileDescriptor.out);
-        try (SubmitPipeline pipeline = SubmitPipeline.start(file, options, out, err)) {
-            @Nullable CommandFailure mistake = submitTo(pipeline, file.clientSettings().valueBytesMax());
-            SubmitTally tally = pipeline.finish();
-            tally.summary().forEach(err::println);
+        // Standard output belongs to the process, and stays open until the process ends.
+        SubmitReport report =
+                new SubmitReport(outstanding, quiet ? null : new PositionWriter(new FileOutputStream(FileDescriptor.out)));
+        long startNanos = System.nanoTime();
+        try (Callbacks callbacks = new Callbacks(); Appender appender = Appender.start(file, settings, callbacks, true)) {
+            @Nullable CommandFailure mistake = submitInput(appender, report, settings.valueBytesMax());
+            SubmitTally tally = report.await(submitted);
+            ClientProcess.requireAlive(appender.node().loop());
+            tally.summary(appender.hasOpenedSession(), System.nanoTime() - startNanos).forEach(err::println);
             if (stoppedEarly) {
-                err.println(leftOver(pipeline.submitted()));
+                err.println("synod: stopped there; nothing after line " + submitted + " of the input was submitted");
             }
             if (mistake != null) {
                 throw mistake;
             }
-            return tally.status().code();
+            return tally.status(appender.hasOpenedSession()).code();
+        } catch (Failure e) {
+            throw new CommandFailure(ExitStatus.FAILED, "" + e.getMessage(), e);
         }
     }
 
-    /** Returns what is wrong with the input, if something is: what was submitted before is waited for all the same. */
-    private @Nullable CommandFailure submitTo(SubmitPipeline pipeline, int valueBytesMax) throws IOException {
-        String given = value;
+    private ClientSettings settings(ClusterFile file) {
         try {
-            if (given == null) {
-                submitLines(System.in, pipeline, valueBytesMax);
-            } else {
-                pipeline.submit(List.of(Bytes.wrap(given.getBytes(StandardCharsets.UTF_8))));
-            }
+            return file.clientSettings()
+                    .withProposer(proposer)
+                    .withWindow(Math.min(outstanding, SessionLimits.FLOOR.windowMax()), WINDOW_BYTES)
+                    .withQueue(outstanding, 2 * SubmitReport.UNPRINTED_BYTES_MAX)
+                    .withDeadlineNanos(deadline.toNanos());
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(ExitStatus.USAGE, "" + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Submits the value, or lines until the input ends or a line is not delivered. Returns what is wrong with the input, if something is, because
+     * the values before that must still be waited for.
+     */
+    private @Nullable CommandFailure submitInput(Appender appender, SubmitReport report, int valueBytesMax)
+            throws IOException, InterruptedException {
+        if (value != null) {
+            submit(List.of(Bytes.wrap(value.getBytes(StandardCharsets.UTF_8))), appender, report);
             return null;
+        }
+        LineReader reader = new LineReader(System.in, valueBytesMax, raw);
+        try {
+            while (!report.isFailing()) {
+                List<Bytes> lines = reader.next(BATCH_LINES_MAX);
+                if (lines.isEmpty()) {
+                    return null;
+                }
+                submit(lines, appender, report);
+            }
         } catch (LineReader.RefusedException e) {
             return new CommandFailure(ExitStatus.REFUSED, e.getMessage() + (raw ? "" : RAW_HINT), e);
         }
+        stoppedEarly = true;
+        return null;
     }
 
-    /** Submits lines until the input ends, or until one was not delivered: what follows is not read then. */
-    private void submitLines(InputStream in, SubmitPipeline pipeline, int valueBytesMax) throws IOException {
-        LineReader reader = new LineReader(in, valueBytesMax, raw);
-        while (!pipeline.isFailing()) {
-            List<Bytes> lines = reader.next(BATCH_LINES_MAX);
-            if (lines.isEmpty()) {
+    private void submit(List<Bytes> values, Appender appender, SubmitReport report) throws InterruptedException {
+        int from = 0;
+        while (from < values.size()) {
+            List<Bytes> admitted = report.admit(values.subList(from, values.size()));
+            if (report.isFailing()) {
                 return;
             }
-            pipeline.submit(lines);
+            if (submitted == 0) {
+                CompletableFuture.delayedExecutor(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                        .execute(() -> tellWhyItWaits(appender, spec.commandLine().getErr()));
+            }
+            long number = submitted + 1;
+            appender.submit(admitted, (first, count, outcome) -> report.add(number + first,
+                    admitted.subList(first, first + count), outcome));
+            submitted += admitted.size();
+            from += admitted.size();
         }
-        stoppedEarly = true;
     }
 
-    /** What a user must know to continue with the rest of the input. */
-    static String leftOver(long submitted) {
-        return "synod: stopped there; nothing after line " + submitted + " of the input was submitted";
+    /** Says why nothing happens, if the cluster has opened no session. */
+    private static void tellWhyItWaits(Appender appender, PrintWriter err) {
+        if (appender.hasOpenedSession()) {
+            return;
+        }
+        var _ = appender.node().loop().call((nowNanos, _) -> appender.client().view(nowNanos)).thenAcceptAsync(view -> {
+            List<LearnerView.AcceptorView> acceptors = view.learner().acceptors();
+            long answering = acceptors.stream().filter(LearnerView.AcceptorView::registered).count();
+            err.println("synod: waiting for the cluster: " + answering + " of " + acceptors.size()
+                    + " acceptors answer, "
+                    + (view.leader() < 0 ? "no proposer leads" : "proposer " + view.leader() + " leads"));
+            err.flush();
+        });
     }
 }

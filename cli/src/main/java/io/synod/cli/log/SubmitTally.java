@@ -1,96 +1,90 @@
 package io.synod.cli.log;
 
 import io.synod.cli.shared.ExitStatus;
-import io.synod.client.ClientOutput;
 import io.synod.client.RefusalReason;
+import io.synod.protocol.SessionId;
+import io.synod.submission.ValueOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Counts outcomes, and says at the end how it went. */
+/** Counts the outcomes of {@code synod submit}, and says at the end how it went. Not thread-safe. */
 final class SubmitTally {
 
     private long delivered;
     private long refused;
     private long unknown;
-    private boolean opened;
-    private long elapsedNanos;
-    private ClientOutput.@Nullable Refused firstRefused;
-    private ClientOutput.@Nullable Unknown firstUnknown;
+    private long firstRefused;
+    private @Nullable RefusalReason firstReason;
+    private String firstUnknown = "";
 
-    /** Takes an outcome; returns how many values it is for. */
-    int add(ClientOutput outcome) {
-        return switch (outcome) {
-            case ClientOutput.Decided decided -> {
-                delivered += decided.count();
-                yield decided.count();
+    /**
+     * Counts values that follow each other and have the same outcome.
+     *
+     * @param number the number of the first of them in the input, from 1
+     */
+    void add(long number, int count, ValueOutcome outcome) {
+        switch (outcome) {
+            case ValueOutcome.Decided _ -> delivered += count;
+            case ValueOutcome.Refused refusal -> {
+                if (refused == 0) {
+                    firstRefused = number;
+                    firstReason = refusal.reason();
+                }
+                refused += count;
             }
-            case ClientOutput.Refused r -> {
-                refused += r.count();
-                firstRefused = firstRefused == null ? r : firstRefused;
-                yield r.count();
-            }
-            case ClientOutput.Unknown u -> {
-                unknown += u.count();
-                firstUnknown = firstUnknown == null ? u : firstUnknown;
-                yield u.count();
-            }
-            case ClientOutput.SessionOpened _ -> {
-                opened = true;
-                yield 0;
-            }
-            case ClientOutput.SessionLost _ -> 0;
-        };
+            case ValueOutcome.Unknown(SessionId session, long there) -> addUnknown(count,
+                    number + " (session " + session + ", number " + there + " there): the deadline passed");
+            case ValueOutcome.NodeFailed(String why) -> addUnknown(count, number + ": " + why);
+        }
     }
 
-    void end(long nanos) {
-        elapsedNanos = nanos;
+    private void addUnknown(int count, String first) {
+        firstUnknown = unknown == 0 ? first : firstUnknown;
+        unknown += count;
     }
 
-    /** Whether a session was opened: the cluster was there. */
-    boolean wasOpened() {
-        return opened;
+    /** Returns how many values have an outcome. */
+    long values() {
+        return delivered + refused + unknown;
     }
 
     boolean isFailing() {
         return refused > 0 || unknown > 0;
     }
 
-    ExitStatus status() {
+    /** @param opened whether the cluster has opened a session, and so was reached */
+    ExitStatus status(boolean opened) {
         if (unknown > 0) {
             return ExitStatus.UNKNOWN;
         }
         if (refused > 0) {
-            return opened ? ExitStatus.REFUSED : ExitStatus.UNREACHABLE;
+            // The client refuses a value that is too large before it has reached anybody.
+            return opened || firstReason == RefusalReason.TOO_LARGE ? ExitStatus.REFUSED : ExitStatus.UNREACHABLE;
         }
         return ExitStatus.OK;
     }
 
-    /** What to tell the user, a line each. */
-    List<String> summary() {
+    /** Returns the lines that tell the user how it went. */
+    List<String> summary(boolean opened, long elapsedNanos) {
         List<String> lines = new ArrayList<>();
-        double seconds = elapsedNanos / 1e9;
-        lines.add(String.format(
-                Locale.ROOT, "%d of %d delivered in %.2f s", delivered, delivered + refused + unknown, seconds));
-        ClientOutput.Refused r = firstRefused;
-        if (r != null) {
-            lines.add("synod: " + refused + " certainly not submitted, the first is number " + r.firstSerial() + ": "
-                    + reason(r.reason()));
+        lines.add(String.format(Locale.ROOT, "%d of %d delivered in %.2f s", delivered, values(), elapsedNanos / 1e9));
+        if (firstReason != null) {
+            lines.add("synod: " + refused + " certainly not submitted, the first is number " + firstRefused + ": "
+                    + reason(firstReason, opened));
         }
-        ClientOutput.Unknown u = firstUnknown;
-        if (u != null) {
-            lines.add("synod: " + unknown + " unknown, may be decided yet; the first is number " + u.firstSerial()
-                    + " (session " + u.session() + ", number " + u.firstNumber() + " there): the deadline passed");
+        if (unknown > 0) {
+            lines.add("synod: " + unknown + " unknown, may be decided yet; the first is number " + firstUnknown);
         }
         return lines;
     }
 
-    private String reason(RefusalReason reason) {
+    private static String reason(RefusalReason reason, boolean opened) {
         return switch (reason) {
             case OVERLOADED -> "the proposers had no room until the deadline";
             case NO_LEADER -> "no proposer led until the deadline";
-            case TOO_LARGE -> "it exceeds the largest value that the proposers allow";
+            case TOO_LARGE -> "it exceeds the largest value that is allowed (paxos.limits.value-bytes-max)";
             case MALFORMED -> "the proposers did not understand it; is the cluster of another version?";
             case NOT_SENT -> opened
                     ? "those before it were not delivered until the deadline"

@@ -5,11 +5,15 @@ import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Rest;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.Ranges;
+import io.synod.cluster.ServiceCalls;
+import io.synod.internal.read.Learners;
+import io.synod.internal.read.LogFeed;
 import io.synod.protocol.NodeId;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,18 +72,14 @@ public final class TailCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         ClusterFile file = cluster.read();
         Ranges.atLeast("--limit", limit, 0);
-        Rest rest = rest(file);
-        try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
-            LogFollower.Options options = new LogFollower.Options(from, follow, limit, format);
-            new LogFollower(rest, options, new PositionWriter(out), spec.commandLine().getErr()).run();
+        Ranges.within("--learner", learner, 0, file.addresses().layout().learners() - 1);
+        NodeId node = file.addresses().layout().learner(learner);
+        ServiceCalls calls = cluster.calls(file);
+        try (OutputStream out = new FileOutputStream(FileDescriptor.out);
+                LogFeed feed = LogFeed.at(new Learners(calls, List.of(file.http(node))), null, from)) {
+            new LogPrinter(feed, new Rest(node, file.http(node), calls), new LogPrinter.Options(follow, limit, format),
+                    new PositionWriter(out), spec.commandLine().getErr()).run();
         }
         return ExitStatus.OK.code();
-    }
-
-    private Rest rest(ClusterFile file) {
-        int learners = file.addresses().layout().learners();
-        Ranges.within("--learner", learner, 0, learners - 1);
-        NodeId node = file.addresses().layout().learner(learner);
-        return new Rest(node, file.http(node), cluster.calls(file));
     }
 }

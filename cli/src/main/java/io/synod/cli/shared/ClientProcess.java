@@ -34,13 +34,18 @@ public final class ClientProcess implements AutoCloseable {
         return node.loop();
     }
 
-    /** Throws if the loop has failed: then no outcome comes any more. */
+    /** Throws if the loop has failed, because no outcome comes any more then. */
     public void requireAlive() {
-        @Nullable Throwable failure = loop().failure();
+        requireAlive(loop());
+    }
+
+    /** Throws if the loop of any client node has failed. */
+    public static void requireAlive(EventLoop loop) {
+        @Nullable Throwable failure = loop.failure();
         if (failure instanceof IncompatibleNodeException) {
             throw new CommandFailure(ExitStatus.FAILED, "" + failure.getMessage(), failure);
         }
-        if (loop().state() == EventLoop.State.FAILED) {
+        if (loop.state() == EventLoop.State.FAILED) {
             throw new CommandFailure(ExitStatus.FAILED, "the client failed: " + failure);
         }
     }

@@ -1,19 +1,11 @@
 package io.synod.cli.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.synod.cli.SynodCommand;
-import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
-import io.synod.cli.shared.Rest;
-import io.synod.cluster.ServiceCalls;
-import io.synod.protocol.NodeId;
-import io.synod.protocol.NodeType;
-import io.synod.udp.PeerAddress;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -31,19 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** {@code tail}, {@code trim} and {@code rejoin} against a service that answers as the test says. */
+/** {@code trim} and {@code rejoin} against a service that answers as the test says. */
 class RestCommandTests {
-
-    private static final String FIRST_PAGE = """
-            {"logId":"ab","values":[
-            {"instance":2,"index":0,"session":"1/0","number":1,"value":"one"},
-            {"instance":2,"index":1,"session":"1/0","number":2,"value":"/w==","encoding":"base64"}],
-            "next":"3:0","firstInstance":1,"lastInstance":5}""";
-    private static final String SECOND_PAGE = """
-            {"logId":"ab","values":[{"instance":4,"index":0,"session":"1/0","number":3,"value":"tab\\there"}],
-            "next":"6:0","firstInstance":1,"lastInstance":5}""";
-    private static final String EMPTY_PAGE =
-            "{\"logId\":\"ab\",\"values\":[],\"next\":\"6:0\",\"firstInstance\":1,\"lastInstance\":5}";
 
     private record Canned(int status, String body) {}
 
@@ -79,107 +60,6 @@ class RestCommandTests {
         exchange.sendResponseHeaders(canned.status(), bytes.length);
         exchange.getResponseBody().write(bytes);
         exchange.close();
-    }
-
-    @Test
-    void tailPrintsPagesUntilOneIsEmptyAndContinuesWhereEachEnded() throws Exception {
-        answers.add(new Canned(200, FIRST_PAGE));
-        answers.add(new Canned(200, SECOND_PAGE));
-        answers.add(new Canned(200, EMPTY_PAGE));
-        byte[] lines = tail(new LogFollower.Options("1", false, Long.MAX_VALUE, ValueFormat.TEXT));
-        assertThat(new String(lines, StandardCharsets.ISO_8859_1)).isEqualTo("2:0\tone\n2:1\tÿ\n4:0\ttab\there\n");
-        assertThat(requests)
-                .containsExactly(
-                        "GET /api/values?from=1&limit=2000",
-                        "GET /api/values?from=3%3A0&limit=2000&log=ab",
-                        "GET /api/values?from=6%3A0&limit=2000&log=ab");
-    }
-
-    @Test
-    void tailPrintsJsonAsTheLearnerGaveItALineAValue() throws Exception {
-        answers.add(new Canned(200, FIRST_PAGE));
-        answers.add(new Canned(200, EMPTY_PAGE));
-        byte[] lines = tail(new LogFollower.Options("earliest", false, Long.MAX_VALUE, ValueFormat.JSON));
-        assertThat(new String(lines, StandardCharsets.UTF_8))
-                .isEqualTo(
-                        """
-                        {"instance":2,"index":0,"session":"1/0","number":1,"value":"one"}
-                        {"instance":2,"index":1,"session":"1/0","number":2,"value":"/w==","encoding":"base64"}
-                        """);
-    }
-
-    @Test
-    void tailPrintsOneLineAValueOrItsBytes() throws Exception {
-        String page = SECOND_PAGE.replace("tab\\there", "a\\n5:0\\tforged");
-        answers.add(new Canned(200, page));
-        answers.add(new Canned(200, page));
-        byte[] text = tail(new LogFollower.Options("1", false, 1, ValueFormat.TEXT));
-        assertThat(new String(text, StandardCharsets.UTF_8)).isEqualTo("4:0\ta\\n5:0\tforged\n");
-        byte[] raw = tail(new LogFollower.Options("1", false, 1, ValueFormat.RAW));
-        assertThat(new String(raw, StandardCharsets.UTF_8)).isEqualTo("a\n5:0\tforged\n");
-    }
-
-    @Test
-    void tailAsksForNoMoreThanTheLimit() throws Exception {
-        answers.add(new Canned(200, FIRST_PAGE));
-        tail(new LogFollower.Options("latest", true, 2, ValueFormat.TEXT));
-        assertThat(requests).containsExactly("GET /api/values?from=latest&limit=2&wait=20000");
-    }
-
-    @Test
-    void tailSaysWhenThePositionIsGone() {
-        answers.add(new Canned(410, "{\"status\":410,\"detail\":\"the first retained instance is 90\"}"));
-        assertThatThrownBy(() -> tail(new LogFollower.Options("1", false, 10, ValueFormat.TEXT)))
-                .isInstanceOfSatisfying(CommandFailure.class, failure -> assertThat(failure.status())
-                        .isEqualTo(ExitStatus.GONE))
-                .hasMessageContaining("the first retained instance is 90");
-    }
-
-    @Test
-    void tailBegunBeforeTheLogIsFormedFollowsTheLogThatIs() throws Exception {
-        answers.add(new Canned(200, EMPTY_PAGE.replace("\"ab\"", "\"unknown\"")));
-        answers.add(new Canned(200, SECOND_PAGE));
-        byte[] lines = tail(new LogFollower.Options("1", true, 1, ValueFormat.TEXT));
-        assertThat(lines).isNotEmpty();
-        assertThat(requests)
-                .containsExactly(
-                        "GET /api/values?from=1&limit=1&wait=20000", "GET /api/values?from=6%3A0&limit=1&wait=20000");
-    }
-
-    @Test
-    void tailPassesOnWhateverPositionItIsGiven() {
-        answers.add(new Canned(400, "{\"status\":400,\"detail\":\"from is 'a b'; must be an instance\"}"));
-        assertThatThrownBy(() -> tail(new LogFollower.Options("a b", false, 10, ValueFormat.TEXT)))
-                .isInstanceOfSatisfying(CommandFailure.class, failure -> assertThat(failure.status())
-                        .isEqualTo(ExitStatus.USAGE))
-                .hasMessageContaining("from is 'a b'");
-        assertThat(requests).containsExactly("GET /api/values?from=a+b&limit=10");
-    }
-
-    @Test
-    void tailSaysWhyALearnerStopped() {
-        answers.add(new Canned(200, EMPTY_PAGE.replace("\"next\"", "\"stopped\":\"hash differs\",\"next\"")));
-        assertThatThrownBy(() -> tail(new LogFollower.Options("1", true, 10, ValueFormat.TEXT)))
-                .hasMessageContaining("delivers nothing more: hash differs");
-    }
-
-    @Test
-    void tailSaysOnceWhyALearnerDeliversNothingForNow() throws Exception {
-        answers.add(new Canned(200, EMPTY_PAGE.replace("\"next\"", "\"paused\":\"its disk is full\",\"next\"")));
-        answers.add(answers.getFirst());
-        answers.add(new Canned(200, SECOND_PAGE));
-        tail(new LogFollower.Options("1", true, 1, ValueFormat.TEXT));
-        assertThat(err.toString().lines()).singleElement().asString()
-                .endsWith("delivers nothing for now: its disk is full");
-    }
-
-    @Test
-    void aLearnerThatDoesNotAnswerIsNamed() {
-        stopLearner();
-        assertThatThrownBy(() -> tail(new LogFollower.Options("1", true, 10, ValueFormat.TEXT)))
-                .isInstanceOfSatisfying(CommandFailure.class, failure -> assertThat(failure.status())
-                        .isEqualTo(ExitStatus.UNREACHABLE))
-                .hasMessageContaining("learner-0 (http://127.0.0.1:" + server.getAddress().getPort() + ")");
     }
 
     @Test
@@ -286,15 +166,6 @@ class RestCommandTests {
         assertThat(execute("rejoin", "learner", "1")).isEqualTo(ExitStatus.USAGE.code());
         stopLearner();
         assertThat(execute("rejoin", "acceptor", "1")).isEqualTo(ExitStatus.UNREACHABLE.code());
-    }
-
-    private byte[] tail(LogFollower.Options options) throws IOException, InterruptedException {
-        ByteArrayOutputStream lines = new ByteArrayOutputStream();
-        Rest rest = new Rest(
-                NodeId.of(NodeType.LEARNER, 0), new PeerAddress("127.0.0.1", server.getAddress().getPort()),
-                ServiceCalls.plain());
-        new LogFollower(rest, options, new PositionWriter(lines), new PrintWriter(err, true)).run();
-        return lines.toByteArray();
     }
 
     private int execute(String... args) throws IOException {

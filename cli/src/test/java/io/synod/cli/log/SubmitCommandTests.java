@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.cli.SynodCommand;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.protocol.ProtocolLimits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,6 +38,21 @@ class SubmitCommandTests {
         StringWriter err = new StringWriter();
         submit("one\ntwo", err, "--deadline", "1s");
         assertThat(err.toString()).contains("0 of 2 delivered").doesNotContain("stopped there");
+    }
+
+    @Test
+    void aValueThatIsTooLargeIsRefusedWithoutACluster() throws IOException {
+        StringWriter err = new StringWriter();
+        assertThat(submit("", err, "x".repeat(ProtocolLimits.VALUE_BYTES_USUAL + 1)))
+                .isEqualTo(ExitStatus.REFUSED.code());
+        assertThat(err.toString()).contains("0 of 1 delivered", "paxos.limits.value-bytes-max");
+    }
+
+    @Test
+    void aSubmitThatWaitsForTheClusterSaysForWhat() throws IOException {
+        StringWriter err = new StringWriter();
+        submit("one", err, "--deadline", "3s");
+        assertThat(err.toString()).contains("waiting for the cluster: 0 of 1 acceptors answer, no proposer leads");
     }
 
     /** Submits to a cluster that is not there. */

@@ -3,9 +3,10 @@ package io.synod.cli.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.cli.shared.ExitStatus;
-import io.synod.client.ClientOutput;
 import io.synod.client.RefusalReason;
+import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
+import io.synod.submission.ValueOutcome;
 import org.junit.jupiter.api.Test;
 
 class SubmitTallyTests {
@@ -13,14 +14,13 @@ class SubmitTallyTests {
     @Test
     void theTallyTellsRefusedFromUnknown() {
         SubmitTally tally = new SubmitTally();
-        tally.add(new ClientOutput.SessionOpened(0, new SessionId(1, 0)));
-        tally.add(new ClientOutput.Decided(0, 1, 5, 2, 0, 0));
-        assertThat(tally.status()).isEqualTo(ExitStatus.OK);
-        tally.add(new ClientOutput.Refused(0, 6, 2, RefusalReason.NO_LEADER));
-        assertThat(tally.status()).isEqualTo(ExitStatus.REFUSED);
-        tally.add(new ClientOutput.Unknown(0, 8, 1, new SessionId(1, 0), 8));
-        assertThat(tally.status()).isEqualTo(ExitStatus.UNKNOWN);
-        assertThat(tally.summary())
+        tally.add(1, 5, new ValueOutcome.Decided(new LogId(1), 2, 0));
+        assertThat(tally.status(true)).isEqualTo(ExitStatus.OK);
+        tally.add(6, 2, new ValueOutcome.Refused(RefusalReason.NO_LEADER));
+        assertThat(tally.status(true)).isEqualTo(ExitStatus.REFUSED);
+        tally.add(8, 1, new ValueOutcome.Unknown(new SessionId(1, 0), 8));
+        assertThat(tally.status(true)).isEqualTo(ExitStatus.UNKNOWN);
+        assertThat(tally.summary(true, 0))
                 .containsExactly(
                         "5 of 8 delivered in 0.00 s",
                         "synod: 2 certainly not submitted, the first is number 6: no proposer led until the deadline",
@@ -31,7 +31,7 @@ class SubmitTallyTests {
     @Test
     void aClusterThatIsNotThereIsUnreachable() {
         SubmitTally tally = new SubmitTally();
-        tally.add(new ClientOutput.Refused(0, 1, 1, RefusalReason.NOT_SENT));
-        assertThat(tally.status()).isEqualTo(ExitStatus.UNREACHABLE);
+        tally.add(1, 1, new ValueOutcome.Refused(RefusalReason.NOT_SENT));
+        assertThat(tally.status(false)).isEqualTo(ExitStatus.UNREACHABLE);
     }
 }

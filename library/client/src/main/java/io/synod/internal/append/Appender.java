@@ -1,22 +1,25 @@
 package io.synod.internal.append;
 
 import io.synod.client.Client;
+import io.synod.client.ClientOutput;
 import io.synod.client.ClientSettings;
 import io.synod.cluster.ClientNode;
 import io.synod.cluster.ClusterFile;
 import io.synod.internal.Failure;
+import io.synod.protocol.Bytes;
 import io.synod.submission.ByteBudget;
 import io.synod.submission.ValueOutcome;
 import io.synod.submission.ValueSubmissions;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Submits values by a client node of its own. Who submits while too much is under way waits until there is room. What one thread submits stays
- * in its order. Thread-safe.
+ * Submits values through a client node of its own. A thread that submits while 16 MB are under way waits until there is room. The values of one
+ * thread keep their order in the log. Thread-safe.
  */
 public final class Appender implements AutoCloseable {
 
@@ -35,6 +38,7 @@ public final class Appender implements AutoCloseable {
     /** True until what was held has been sent, so that nothing overtakes it. */
     private volatile boolean holds;
     private final ByteBudget budget = new ByteBudget(UNDER_WAY_BYTES);
+    private volatile boolean hasOpenedSession;
     private final LongAdder decided = new LongAdder();
     private final LongAdder refused = new LongAdder();
     private final LongAdder unknown = new LongAdder();
@@ -45,7 +49,12 @@ public final class Appender implements AutoCloseable {
         this.submissions = new ValueSubmissions(client, node::loop);
         this.callbacks = callbacks;
         this.outcomes = forApplication ? this::callBack : Runnable::run;
-        node.addOutputs(submissions);
+        node.addOutputs(output -> {
+            if (output instanceof ClientOutput.SessionOpened) {
+                hasOpenedSession = true;
+            }
+            submissions.accept(output);
+        });
     }
 
     /**
@@ -78,6 +87,17 @@ public final class Appender implements AutoCloseable {
         } else {
             submit(new ValueGroup().add(value, key, outcome));
         }
+    }
+
+    /**
+     * Submits values together as soon as there is room. It costs less than one call a value. The thread of the callbacks must not call it.
+     *
+     * @param values at least one, and no more than the client's queue holds; not to be changed afterwards
+     * @param told is told the outcome of each value once; it must not throw
+     */
+    public void submit(List<Bytes> values, ValueSubmissions.Outcomes told) throws InterruptedException {
+        budget.take(ValueGroup.roomOf(values));
+        send(values, null, told);
     }
 
     /** Waits until there is room for a value, and takes it for a value of a {@link ValueGroup}. */
@@ -120,13 +140,16 @@ public final class Appender implements AutoCloseable {
     }
 
     private void send(ValueGroup group) {
-        if (group.isEmpty()) {
-            return;
+        if (!group.isEmpty()) {
+            send(group.values(), group.keys(), group::tell);
         }
-        submissions.submit(group.values(), group.keys(), (first, count, outcome) -> {
-            budget.give(group.room(first, count));
+    }
+
+    private void send(List<Bytes> values, @Nullable List<Bytes> keys, ValueSubmissions.Outcomes told) {
+        submissions.submit(values, keys, (first, count, outcome) -> {
+            budget.give(ValueGroup.roomOf(values.subList(first, first + count)));
             counterOf(outcome).add(count);
-            outcomes.execute(() -> group.tell(first, count, outcome));
+            outcomes.execute(() -> told.accept(first, count, outcome));
         });
     }
 
@@ -181,6 +204,11 @@ public final class Appender implements AutoCloseable {
     /** Returns the client node, through which the log can be read too. */
     public ClientNode node() {
         return node;
+    }
+
+    /** Returns whether the cluster has ever opened a session for this appender, and so was reached. */
+    public boolean hasOpenedSession() {
+        return hasOpenedSession;
     }
 
     /** Returns how many values are in the log. */

@@ -26,6 +26,15 @@ public final class ValueGroup {
         return (long) bytes + OVERHEAD_BYTES;
     }
 
+    /** Returns the room that these values take while they are under way. */
+    static long roomOf(List<Bytes> values) {
+        long sum = 0;
+        for (int i = 0; i < values.size(); i++) {
+            sum += roomOf(values.get(i).length());
+        }
+        return sum;
+    }
+
     /** Whether a value may join: all have an idempotency key, or none has. */
     boolean takes(@Nullable String key) {
         return isEmpty() || keys.isEmpty() == (key == null);
@@ -68,15 +77,6 @@ public final class ValueGroup {
     /** The room that all values take. */
     long room() {
         return room;
-    }
-
-    /** The room that some values take. */
-    long room(int first, int count) {
-        long sum = 0;
-        for (int i = first; i < first + count; i++) {
-            sum += roomOf(values.get(i).length());
-        }
-        return sum;
     }
 
     /** Tells the outcomes of values that follow each other, given that of the first. */

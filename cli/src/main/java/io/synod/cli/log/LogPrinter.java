@@ -1,0 +1,177 @@
+package io.synod.cli.log;
+
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Rest;
+import io.synod.internal.Failure;
+import io.synod.internal.read.Disconnection;
+import io.synod.internal.read.LogFeed;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.SessionId;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Prints what the library reads from one learner. When the learner gives nothing more, the printer asks it for the reason over HTTP, because a
+ * WebSocket's close frame has room for only a part of a reason.
+ */
+final class LogPrinter implements LogFeed.Consumer {
+
+    private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
+    private static final int BUSY = 429;
+    /** A learner that restarts may break a connection or two. After so many in a row, something else is wrong. */
+    private static final int BREAKS_MAX = 5;
+
+    /**
+     * What the user chose.
+     *
+     * @param follow whether to wait for more at the end
+     * @param limit how many values to print at most
+     */
+    record Options(boolean follow, long limit, ValueFormat format) {}
+
+    private final LogFeed feed;
+    private final Rest learner;
+    private final Options options;
+    private final PositionWriter lines;
+    private final PrintWriter err;
+    private long left;
+    private SessionId session = new SessionId(0, 0);
+    private long number;
+    private boolean atEnd;
+    private boolean answered;
+    /** Counts the connections that ended since the learner last sent something, and for which the learner gave no reason. */
+    private int breaks;
+    private String told = "";
+
+    /** @param learner calls the one learner that the feed reads */
+    LogPrinter(LogFeed feed, Rest learner, Options options, PositionWriter lines, PrintWriter err) {
+        this.feed = feed;
+        this.learner = learner;
+        this.options = options;
+        this.left = options.limit;
+        this.lines = lines;
+        this.err = err;
+    }
+
+    /**
+     * Prints until the end of the log, until the limit, or for ever.
+     *
+     * @throws CommandFailure if the learner does not answer, lacks what was asked for, or has stopped
+     */
+    void run() throws IOException, InterruptedException {
+        try {
+            while (left > 0 && (options.follow || !atEnd)) {
+                if (feed.read(WAIT_NANOS, this)) {
+                    answered = true;
+                    breaks = 0;
+                    lines.flush();
+                }
+            }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        } catch (Failure e) {
+            throw new CommandFailure(e instanceof Failure.LogGone ? ExitStatus.GONE : ExitStatus.FAILED,
+                    learner.name() + ": " + e.getMessage(), e);
+        }
+        if (left > 0) {
+            // The end of a learner that has stopped is not the end of the log.
+            askWhyNothingComes();
+        }
+    }
+
+    @Override
+    public void origin(SessionId submittedIn, long firstNumber) {
+        session = submittedIn;
+        number = firstNumber;
+    }
+
+    @Override
+    public void value(long instance, int index, ByteBuffer bytes) {
+        if (left == 0) {
+            return;
+        }
+        left--;
+        told = "";
+        Bytes value = Bytes.read(bytes, bytes.remaining());
+        try {
+            switch (options.format) {
+                case TEXT -> lines.write(instance, index, value);
+                case JSON -> lines.writeJson(instance, index, session, number, value);
+                case RAW -> lines.writeLine(value);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        number++;
+    }
+
+    @Override
+    public void complete(long next) {
+        atEnd = true;
+    }
+
+    @Override
+    public void disconnected(Disconnection why) {
+        if (askWhyNothingComes() || ++breaks < BREAKS_MAX) {
+            return;
+        }
+        if (!options.follow) {
+            throw new CommandFailure(ExitStatus.FAILED, learner.name() + " cannot be read: " + why.reason());
+        }
+        tell("cannot be read; trying again: " + why.reason());
+    }
+
+    /** Throws if reading cannot go on, and tells the user if it can go on later. Returns false if the learner knows of no hindrance. */
+    private boolean askWhyNothingComes() {
+        Rest.Answer answer;
+        try {
+            answer = learner.get("/api/values?limit=1&from=" + URLEncoder.encode(feed.from(), StandardCharsets.UTF_8)
+                    + (feed.log().isKnown() ? "&log=" + feed.log() : ""), ANSWER_MAX);
+        } catch (IOException e) {
+            if (!options.follow || !answered) {
+                throw learner.unreachable(e);
+            }
+            tell("does not answer; trying again");
+            return true;
+        }
+        answered = true;
+        if (answer.status() == BUSY) {
+            return false;
+        }
+        JsonNode page = answer.body();
+        if (!answer.isOk() || !page.path("next").isString()) {
+            throw new CommandFailure(switch (answer.status()) {
+                case 400 -> ExitStatus.USAGE;
+                case 410 -> ExitStatus.GONE;
+                default -> ExitStatus.FAILED;
+            }, learner.name() + ": " + answer.problem());
+        }
+        if (page.path("stopped").isString() && page.path("values").isEmpty()) {
+            throw new CommandFailure(ExitStatus.FAILED,
+                    learner.name() + " delivers nothing more: " + page.path("stopped").asString());
+        }
+        boolean paused = page.path("paused").isString() && page.path("values").isEmpty();
+        if (paused) {
+            tell("delivers nothing for now: " + page.path("paused").asString());
+        }
+        return paused;
+    }
+
+    /** Says something about the learner, unless the same was said since the last value. */
+    private void tell(String news) {
+        if (!news.equals(told)) {
+            told = news;
+            err.println("synod: " + learner.name() + " " + news);
+            err.flush();
+        }
+    }
+}

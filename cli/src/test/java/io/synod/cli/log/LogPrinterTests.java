@@ -1,0 +1,167 @@
+package io.synod.cli.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Rest;
+import io.synod.cluster.ServiceCalls;
+import io.synod.internal.read.Learners;
+import io.synod.internal.read.LogFeed;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** {@code synod tail} against a learner that answers as the test says. */
+@Timeout(60)
+class LogPrinterTests {
+
+    private static final long LOG = 0xAB;
+    private static final String OF_LOG = "&log=00000000000000ab";
+    private static final long ALL = Long.MAX_VALUE;
+    private static final byte[] FIRST = frame(LOG, 2, 1, "one", "\u00ff");
+    private static final byte[] SECOND = frame(LOG, 4, 3, "tab\there");
+    private static final byte[] END = frame(LOG, 6, 0);
+    private static final String EMPTY_PAGE = "{\"values\":[],\"next\":\"6:0\"}";
+
+    private final ScriptedLearner learner;
+    private final StringWriter err = new StringWriter();
+
+    LogPrinterTests() throws IOException {
+        learner = new ScriptedLearner();
+    }
+
+    @AfterEach
+    void stopLearner() throws IOException {
+        learner.close();
+    }
+
+    /** Returns a frame with one run of session 1/0, whose values have a byte for each character. A run without values marks the end. */
+    private static byte[] frame(long log, long instance, long number, String... values) {
+        ByteBuffer frame = ByteBuffer.allocate(125).put((byte) 1).putLong(log).putLong(instance).putInt(0)
+                .putLong(1).putInt(0).putLong(number).putInt(values.length);
+        for (String value : values) {
+            frame.putInt(value.length()).put(value.getBytes(StandardCharsets.ISO_8859_1));
+        }
+        return Arrays.copyOf(frame.array(), frame.position());
+    }
+
+    private static String pageWith(String field, String text) {
+        return EMPTY_PAGE.replace("\"next\"", "\"" + field + "\":\"" + text + "\",\"next\"");
+    }
+
+    private String tail(String from, boolean follow, long limit, ValueFormat format) throws Exception {
+        ByteArrayOutputStream lines = new ByteArrayOutputStream();
+        ServiceCalls calls = ServiceCalls.plain();
+        try (LogFeed feed = LogFeed.at(new Learners(calls, List.of(learner.address())), null, from)) {
+            new LogPrinter(feed, new Rest("learner-0", learner.address(), calls),
+                    new LogPrinter.Options(follow, limit, format), new PositionWriter(lines), new PrintWriter(err, true))
+                    .run();
+        }
+        return lines.toString(StandardCharsets.ISO_8859_1);
+    }
+
+    private void assertFails(String from, boolean follow, ExitStatus status, String message) {
+        assertThatThrownBy(() -> tail(from, follow, ALL, ValueFormat.TEXT))
+                .isInstanceOfSatisfying(CommandFailure.class, failure -> assertThat(failure.status()).isEqualTo(status))
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void itPrintsToTheEndAndContinuesWhereAConnectionEnded() throws Exception {
+        learner.sends(FIRST).answers(200, EMPTY_PAGE).sends(SECOND, END).answers(200, EMPTY_PAGE);
+        assertThat(tail("1", false, ALL, ValueFormat.TEXT)).isEqualTo("2:0\tone\n2:1\t\u00ff\n4:0\ttab\there\n");
+        assertThat(learner.requests()).containsExactly(
+                "/ws/values?progress=true&from=1",
+                "/api/values?limit=1&from=2%3A2" + OF_LOG,
+                "/ws/values?progress=true&from=2%3A2" + OF_LOG,
+                "/api/values?limit=1&from=6%3A0" + OF_LOG);
+        assertThat(err.toString()).isEmpty();
+    }
+
+    @Test
+    void itPrintsJsonAsTheLearnersPagesHaveItALineAValue() throws Exception {
+        learner.sends(FIRST, END).answers(200, EMPTY_PAGE);
+        assertThat(tail("earliest", false, ALL, ValueFormat.JSON)).isEqualTo("""
+                {"instance":2,"index":0,"session":"1/0","number":1,"value":"one"}
+                {"instance":2,"index":1,"session":"1/0","number":2,"value":"/w==","encoding":"base64"}
+                """);
+    }
+
+    @Test
+    void itPrintsOneLineAValueOrItsBytes() throws Exception {
+        byte[] forged = frame(LOG, 4, 3, "a\n5:0\tforged");
+        learner.sends(forged).sends(forged);
+        assertThat(tail("1", false, 1, ValueFormat.TEXT)).isEqualTo("4:0\ta\\n5:0\tforged\n");
+        assertThat(tail("1", false, 1, ValueFormat.RAW)).isEqualTo("a\n5:0\tforged\n");
+    }
+
+    @Test
+    void itPrintsNoMoreThanTheLimit() throws Exception {
+        learner.sends(FIRST, SECOND);
+        assertThat(tail("latest", true, 1, ValueFormat.TEXT)).isEqualTo("2:0\tone\n");
+        assertThat(learner.requests()).containsExactly("/ws/values?progress=true&from=latest");
+    }
+
+    @Test
+    void itSaysWhenThePositionIsGone() {
+        learner.sends().answers(410, "{\"status\":410,\"detail\":\"the first retained instance is 90\"}");
+        assertFails("1", false, ExitStatus.GONE, "the first retained instance is 90");
+    }
+
+    @Test
+    void begunBeforeTheLogIsFormedItFollowsTheLogThatIs() throws Exception {
+        learner.sends(frame(0, 1, 0)).answers(200, EMPTY_PAGE).sends(SECOND);
+        assertThat(tail("1", true, 1, ValueFormat.TEXT)).isNotEmpty();
+        assertThat(learner.requests()).hasSize(3).noneMatch(request -> request.contains("log="));
+    }
+
+    @Test
+    void itPassesOnWhateverPositionItIsGiven() {
+        String problem = "{\"status\":400,\"detail\":\"from is 'a b'; must be an instance\"}";
+        learner.answers(400, problem).answers(400, problem);
+        assertFails("a b", false, ExitStatus.USAGE, "from is 'a b'");
+        assertThat(learner.requests()).allMatch(request -> request.endsWith("&from=a+b"));
+    }
+
+    @Test
+    void itSaysWhyALearnerStoppedWhetherItFollowsOrNot() {
+        for (boolean follow : List.of(true, false)) {
+            learner.sends(END).answers(200, pageWith("stopped", "hash differs"));
+            assertFails("1", follow, ExitStatus.FAILED, "delivers nothing more: hash differs");
+        }
+    }
+
+    @Test
+    void itSaysOnceWhyALearnerDeliversNothingForNow() throws Exception {
+        String paused = pageWith("paused", "its disk is full");
+        learner.sends(END).answers(200, paused).sends(END).answers(200, paused).sends(frame(LOG, 6, 4, "more"));
+        assertThat(tail("1", true, 1, ValueFormat.TEXT)).isEqualTo("6:0\tmore\n");
+        assertThat(err.toString().lines()).singleElement().asString()
+                .endsWith("delivers nothing for now: its disk is full");
+    }
+
+    @Test
+    void itSaysWhyALearnerThatAnswersTakesNoSubscriber() {
+        for (int i = 0; i < 5; i++) {
+            learner.answers(503, "{\"detail\":\"no more are taken\"}").answers(200, EMPTY_PAGE);
+        }
+        assertFails("1", false, ExitStatus.FAILED, "no more are taken");
+    }
+
+    @Test
+    void aLearnerThatDoesNotAnswerIsNamed() throws IOException {
+        String name = "learner-0 (http://" + learner.address() + ")";
+        learner.close();
+        assertFails("1", true, ExitStatus.UNREACHABLE, name);
+    }
+}
