@@ -58,13 +58,13 @@ final class DatagramTarget implements LoadTarget {
     @Override
     public void drive(LoadGenerator load) throws InterruptedException {
         ClosedLoopLoad[] role = new ClosedLoopLoad[1];
-        try (LoadFeeds feeds = new LoadFeeds(options.subscribe, calls, statistics, load::fail);
+        try (LoadSubscription subscription = new LoadSubscription(options.subscribe, calls, statistics, load::fail);
                 ClientProcess process = ClientProcess.start(
                         cluster,
                         random -> role[0] = new ClosedLoopLoad(new Client(settings, random), statistics,
-                                load.outstanding(), options.values(), feeds::opened),
+                                load.outstanding(), options.values(), (_, session) -> subscription.opened(session)),
                         _ -> {})) {
-            feeds.attach(role[0], process.loop());
+            subscription.attach(role[0], process.loop());
             Supplier<ClientState> asking = () -> ask(process, role[0]);
             state = asking;
             awaitOpen(load, asking);

@@ -8,6 +8,7 @@ import io.synod.cli.shared.OnSignal;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.Ranges;
 import io.synod.cluster.ServiceCalls;
+import io.synod.protocol.SessionId;
 import io.synod.udp.PeerAddress;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -90,7 +91,7 @@ public final class LearnerCommand implements Callable<Integer> {
         StringBuilder lines = new StringBuilder();
         ServiceCalls calls = cluster.calls(file);
         try (OnSignal _ = OnSignal.end(end::countDown);
-                ValueFeed _ = new ValueFeed(address, calls, from, null, received);
+                ReaderThread _ = new ReaderThread(address, calls, from, received);
                 TrimEvery trims = new TrimEvery(trimEvery, address, calls, spec.commandLine().getErr())) {
             print(trims, lines);
             CommandFailure failure = received.failure;
@@ -165,8 +166,8 @@ public final class LearnerCommand implements Callable<Integer> {
         }
     }
 
-    /** Counts what comes; written by the feed's thread, read by another. */
-    private static final class Received implements ValueFeed.Sink {
+    /** Counts what comes; written by the reader's thread, read by another. */
+    private static final class Received implements ReaderThread.Sink {
 
         private final CountDownLatch end;
         private long values;
@@ -180,7 +181,7 @@ public final class LearnerCommand implements Callable<Integer> {
         }
 
         @Override
-        public void onValue(long valueInstance, int index, ByteBuffer value) {
+        public void onValue(SessionId session, long valueInstance, ByteBuffer value) {
             values++;
             bytes += value.remaining();
             instance = valueInstance;
