@@ -32,12 +32,16 @@
       <artifactId>synod-node</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-cli</artifactId>
+    </dependency>
+    <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
@@ -64,7 +68,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- Runs as: java -cp 'target/synod-benchmarks-${project.version}.jar:target/lib/*' MAIN -->
+          <!-- The script "run" has these on its class path. -->
           <execution>
             <id>lib</id>
             <phase>package</phase>

@@ -21,7 +21,7 @@
     <jetcd.version>0.8.6</jetcd.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <maven.install.skip>true</maven.install.skip>
-    <!-- Only the script "run" builds this module, up to its package, so the linters come before that. -->
+    <!-- Only "tools/benchmarks/run peers" builds this module, up to its package, so the linters come before that. -->
     <synod.phase.lint>prepare-package</synod.phase.lint>
   </properties>
 
@@ -56,11 +56,8 @@
     </dependency>
     <dependency>
       <groupId>io.synod</groupId>
-      <artifactId>synod-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
+      <artifactId>synod-benchmarks</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jgroups</groupId>

@@ -1,4 +1,4 @@
-/** JMH benchmarks. */
+/** The command {@code tools/benchmarks/run}, with one class for each benchmark. */
 @NullMarked
 package io.synod.benchmarks;
 

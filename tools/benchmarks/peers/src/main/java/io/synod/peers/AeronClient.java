@@ -3,48 +3,46 @@ package io.synod.peers;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.synod.benchmarks.load.LoadProgram;
+import io.synod.cli.load.LoadGenerator;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Puts the {@link AeronNode}s under load, by one thread that sends and polls.
- *
- * <pre>
- *   AeronClient PORT OUTSTANDING VALUE-BYTES WARMUP-MILLIS MILLIS
- * </pre>
- */
+/** Puts the {@link AeronNode}s under load, by one thread that sends and polls. Its own argument is the first port. */
 public final class AeronClient {
 
     private static final long CONNECT_NANOS = 30_000_000_000L;
 
-    private final Load load;
+    private final LoadGenerator load;
     private int underWay;
 
-    private AeronClient(Load load) {
+    private AeronClient(LoadGenerator load) {
         this.load = load;
     }
 
-    public static void main(String[] arguments) {
-        AeronClient client = new AeronClient(new Load(arguments, 1));
+    public static void main(String[] arguments) throws InterruptedException {
+        LoadProgram.run(arguments, own -> load -> new AeronClient(load).drive(Integer.parseInt(own.getFirst())));
+    }
+
+    private void drive(int port) {
         MediaDriver.Context driver = new MediaDriver.Context()
                 .threadingMode(ThreadingMode.SHARED)
                 .termBufferSparseFile(true);
         AeronCluster.Context context = new AeronCluster.Context()
                 .ingressChannel("aeron:udp")
-                .ingressEndpoints(AeronNode.ingress(Integer.parseInt(arguments[0])))
+                .ingressEndpoints(AeronNode.ingress(port))
                 .egressChannel("aeron:udp?endpoint=127.0.0.1:0")
-                .egressListener((_, _, value, offset, _, _) -> client.committed(value.getLong(offset)))
+                .egressListener((_, _, value, offset, _, _) -> committed(value.getLong(offset)))
                 .messageTimeoutNs(CONNECT_NANOS);
         try (var _ = MediaDriver.launch(driver); AeronCluster cluster = AeronCluster.connect(context)) {
-            client.run(cluster);
-            client.load.print();
+            run(cluster);
         }
     }
 
     private void committed(long sentNanos) {
         underWay--;
-        load.done(sentNanos);
+        load.done(1, sentNanos);
     }
 
     private void run(AeronCluster cluster) {

@@ -5,19 +5,14 @@ import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
 import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.maintenance.StatusResponse;
+import io.synod.benchmarks.load.LoadProgram;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Puts the leader of three servers of etcd under load.
- *
- * <pre>
- *   EtcdPutGet PORT CALLERS VALUE-BYTES WARMUP-MILLIS MILLIS
- * </pre>
- */
+/** Puts the leader of three servers of etcd under load. Its own argument is the first port. */
 public final class EtcdPutGet {
 
     private static final int TIMEOUT_SECONDS = 10;
@@ -42,10 +37,12 @@ public final class EtcdPutGet {
 
     private EtcdPutGet() {}
 
-    public static void main(String[] arguments) throws Exception {
-        try (Client leader = connect(Integer.parseInt(arguments[0]))) {
-            PutGet.run(new Load(arguments, 1), new Keys(leader.getKVClient()));
-        }
+    public static void main(String[] arguments) throws InterruptedException {
+        LoadProgram.run(arguments, own -> load -> {
+            try (Client leader = connect(Integer.parseInt(own.getFirst()))) {
+                PutGet.run(load, new Keys(leader.getKVClient()));
+            }
+        });
     }
 
     private static Client connect(int port) throws Exception {

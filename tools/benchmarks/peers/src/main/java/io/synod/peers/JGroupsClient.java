@@ -1,5 +1,7 @@
 package io.synod.peers;
 
+import io.synod.benchmarks.load.LoadProgram;
+import io.synod.cli.load.LoadGenerator;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,13 +11,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 
-/**
- * Puts the leader of the {@link JGroupsNode}s under load.
- *
- * <pre>
- *   JGroupsClient PORT OUTSTANDING VALUE-BYTES WARMUP-MILLIS MILLIS
- * </pre>
- */
+/** Puts the leader of the {@link JGroupsNode}s under load. Its own argument is the first port. */
 public final class JGroupsClient {
 
     private static final int CONNECT_TRIES = 300;
@@ -23,12 +19,12 @@ public final class JGroupsClient {
 
     private JGroupsClient() {}
 
-    public static void main(String[] arguments) throws Exception {
-        try (Socket leader = connect(Integer.parseInt(arguments[0]))) {
-            Load load = new Load(arguments, 1);
-            run(load, leader.getInputStream(), leader.getOutputStream());
-            load.print();
-        }
+    public static void main(String[] arguments) throws InterruptedException {
+        LoadProgram.run(arguments, own -> load -> {
+            try (Socket leader = connect(Integer.parseInt(own.getFirst()))) {
+                run(load, leader.getInputStream(), leader.getOutputStream());
+            }
+        });
     }
 
     static Socket connect(int port) throws IOException, InterruptedException {
@@ -46,7 +42,7 @@ public final class JGroupsClient {
     }
 
     /** Each answer sends the next value; those of one read go out in one write. */
-    private static void run(Load load, InputStream in, OutputStream out) throws IOException {
+    private static void run(LoadGenerator load, InputStream in, OutputStream out) throws IOException {
         ByteBuffer answers = ByteBuffer.allocate(1 << 16);
         ByteBuffer values = ByteBuffer.allocate(load.outstanding() * load.valueBytes());
         out.write(ByteBuffer.allocate(Integer.BYTES).putInt(load.valueBytes()).array());
@@ -63,7 +59,7 @@ public final class JGroupsClient {
             }
             answers.position(answers.position() + read).flip();
             while (answers.remaining() >= Long.BYTES) {
-                load.done(answers.getLong());
+                load.done(1, answers.getLong());
                 putValue(values, load);
             }
             answers.compact();
@@ -71,7 +67,7 @@ public final class JGroupsClient {
     }
 
     /** All but the time stays zero, and so is no operation on the {@link JGroupsMap}. */
-    private static void putValue(ByteBuffer values, Load load) {
+    private static void putValue(ByteBuffer values, LoadGenerator load) {
         int begin = values.position();
         values.putLong(System.nanoTime()).position(begin + load.valueBytes());
     }

@@ -1,5 +1,6 @@
 package io.synod.peers;
 
+import io.synod.benchmarks.load.LoadProgram;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -15,13 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Puts the {@link JGroupsMap} of the leader under load. All callers share one connection.
- *
- * <pre>
- *   JGroupsPutGet PORT CALLERS VALUE-BYTES WARMUP-MILLIS MILLIS
- * </pre>
- */
+/** Puts the {@link JGroupsMap} of the leader under load. All callers share one connection. Its own argument is the first port. */
 public final class JGroupsPutGet implements Entries {
 
     private static final int TIMEOUT_SECONDS = 10;
@@ -35,14 +30,15 @@ public final class JGroupsPutGet implements Entries {
         this.valueBytes = valueBytes;
     }
 
-    public static void main(String[] arguments) throws Exception {
-        Load load = new Load(arguments, 1);
-        JGroupsPutGet entries = new JGroupsPutGet(load.valueBytes());
-        try (Socket leader = JGroupsClient.connect(Integer.parseInt(arguments[0]))) {
-            Thread.ofPlatform().daemon().start(() -> entries.send(leader));
-            Thread.ofPlatform().daemon().start(() -> entries.receive(leader));
-            PutGet.run(load, entries);
-        }
+    public static void main(String[] arguments) throws InterruptedException {
+        LoadProgram.run(arguments, own -> load -> {
+            JGroupsPutGet entries = new JGroupsPutGet(load.valueBytes());
+            try (Socket leader = JGroupsClient.connect(Integer.parseInt(own.getFirst()))) {
+                Thread.ofPlatform().daemon().start(() -> entries.send(leader));
+                Thread.ofPlatform().daemon().start(() -> entries.receive(leader));
+                PutGet.run(load, entries);
+            }
+        });
     }
 
     @Override

@@ -1,11 +1,8 @@
 package io.synod.peers;
 
+import io.synod.benchmarks.load.Callers;
+import io.synod.cli.load.LoadGenerator;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLongArray;
 
@@ -17,34 +14,19 @@ final class PutGet {
 
     private static final int KEYS = 1_000;
 
-    private final Load load;
+    private final LoadGenerator load;
     private final Entries entries;
     /** When the newest put of each key that has returned was begun. */
     private final AtomicLongArray putNanos = new AtomicLongArray(KEYS);
 
-    private PutGet(Load load, Entries entries) {
+    private PutGet(LoadGenerator load, Entries entries) {
         this.load = load;
         this.entries = entries;
     }
 
-    /** Puts entries under load, by at most a thousand callers, and prints what comes of it. */
-    static void run(Load load, Entries entries) throws Exception {
-        PutGet workload = new PutGet(load, entries);
-        List<Future<?>> callers = new ArrayList<>();
-        load.begin();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int i = 0; i < load.outstanding(); i++) {
-                int caller = i;
-                callers.add(threads.submit(() -> {
-                    workload.call(caller);
-                    return null;
-                }));
-            }
-        }
-        for (Future<?> caller : callers) {
-            caller.get();
-        }
-        load.print();
+    /** Drives a load on entries, by at most a thousand callers. */
+    static void run(LoadGenerator load, Entries entries) {
+        Callers.run(load, new PutGet(load, entries)::call);
     }
 
     private void call(int caller) throws Exception {
@@ -58,7 +40,7 @@ final class PutGet {
     private void put(int key) throws Exception {
         long begunNanos = System.nanoTime();
         entries.put(key, ByteBuffer.allocate(load.valueBytes()).putLong(begunNanos).array());
-        load.done(begunNanos);
+        load.done(1, begunNanos);
         putNanos.set(key, begunNanos);
     }
 
@@ -66,7 +48,7 @@ final class PutGet {
         long leastNanos = putNanos.get(key);
         long begunNanos = System.nanoTime();
         byte[] value = entries.get(key);
-        load.done(begunNanos);
+        load.done(1, begunNanos);
         if (leastNanos != 0 && (value.length == 0 || ByteBuffer.wrap(value).getLong() - leastNanos < 0)) {
             throw new IllegalStateException("a get of key " + key + " missed a put that had returned before");
         }

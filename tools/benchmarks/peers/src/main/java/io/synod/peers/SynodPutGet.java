@@ -4,16 +4,11 @@ import io.synod.Command;
 import io.synod.Query;
 import io.synod.Replicated;
 import io.synod.Synod;
+import io.synod.benchmarks.load.LoadProgram;
 import java.nio.file.Path;
 import java.util.TreeMap;
 
-/**
- * Puts a replicated object of Synod's library under load.
- *
- * <pre>
- *   SynodPutGet CLUSTER-FILE CALLERS VALUE-BYTES WARMUP-MILLIS MILLIS
- * </pre>
- */
+/** Puts a replicated object of Synod's library under load. Its own argument is the cluster's file. */
 public final class SynodPutGet {
 
     interface Store {
@@ -52,10 +47,12 @@ public final class SynodPutGet {
 
     private SynodPutGet() {}
 
-    public static void main(String[] arguments) throws Exception {
-        try (Synod synod = Synod.connect(Path.of(arguments[0]));
-                Replicated<Store> store = synod.replicate("store", Store.class, new InMemory())) {
-            PutGet.run(new Load(arguments, 1), new Copy(store));
-        }
+    public static void main(String[] arguments) throws InterruptedException {
+        LoadProgram.run(arguments, own -> load -> {
+            try (Synod synod = Synod.connect(Path.of(own.getFirst()));
+                    Replicated<Store> store = synod.replicate("store", Store.class, new InMemory())) {
+                PutGet.run(load, new Copy(store));
+            }
+        });
     }
 }

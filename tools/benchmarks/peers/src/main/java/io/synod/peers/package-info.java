@@ -1,4 +1,4 @@
-/** What {@code tools/benchmarks/peers/run} measures beside Synod, and the clients that put it and Synod under load. */
+/** What {@code tools/benchmarks/run peers} measures beside Synod, and the clients that put it and Synod under load. */
 @NullMarked
 package io.synod.peers;
 

@@ -1,4 +1,4 @@
-package io.synod.benchmarks;
+package io.synod.benchmarks.parts;
 
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
@@ -20,14 +20,10 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
-import org.openjdk.jmh.profile.GCProfiler;
-import org.openjdk.jmh.runner.Runner;
-import org.openjdk.jmh.runner.RunnerException;
-import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /**
  * What it takes to seal and to open a datagram, to find that one is forged, and to derive the key of a sender's life, beside
- * the check of a datagram in plain text. {@code main} runs all with the bytes that each allocates.
+ * the check of a datagram in plain text.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -35,7 +31,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 @Warmup(iterations = 3, time = 1)
 @Measurement(iterations = 5, time = 1)
 @Fork(1)
-public class SealBenchmark {
+public class SealOperations {
 
     private static final int HEADER_BYTES = 36;
     private static final byte[] RECEIVER = DatagramCipher.receiverBytes(NodeId.of(NodeType.ACCEPTOR, 0));
@@ -95,11 +91,5 @@ public class SealBenchmark {
         crc.reset();
         crc.update(plain, 0, bytes);
         return crc.getValue();
-    }
-
-    public static void main(String[] args) throws RunnerException {
-        new Runner(new OptionsBuilder().include(SealBenchmark.class.getSimpleName())
-                .addProfiler(GCProfiler.class)
-                .build()).run();
     }
 }

@@ -1,4 +1,4 @@
-package io.synod.benchmarks;
+package io.synod.benchmarks.parts;
 
 import io.synod.acceptor.AcceptorRecovery;
 import io.synod.acceptor.AcceptorWrite;
@@ -8,7 +8,6 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.StorageId;
 import io.synod.role.Write;
 import io.synod.runtime.CommitReports;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,14 +16,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 
 /**
- * How long an acceptor's store with a million instances takes from the start of a new process until all is read and checked.
- * One process fills it and is killed, then others read it in turn.
- *
- * <pre>
- *   java -cp 'target/synod-benchmarks-VERSION.jar:target/lib/*' io.synod.benchmarks.StoreRecovery DIRECTORY [BYTES] [TURNS]
- * </pre>
- *
- * The directory must not exist; what was written there stays.
+ * Fills an acceptor's store with a million instances and ends as if killed ({@code fill DIRECTORY BYTES}), or reads and checks
+ * that store ({@code recover DIRECTORY}). Each prints how long it took.
  */
 public final class StoreRecovery {
 
@@ -34,27 +27,12 @@ public final class StoreRecovery {
 
     private StoreRecovery() {}
 
-    /** Runs all of it; or, started by itself, one process of it. */
-    public static void main(String[] args) throws IOException, InterruptedException {
-        Path directory = Path.of(args[0]);
-        String bytes = args.length > 1 ? args[1] : "100";
-        String what = args.length > 2 ? args[2] : "3";
-        switch (what) {
-            case "fill" -> fill(directory, Integer.parseInt(bytes));
-            case "recover" -> recover(directory);
-            default -> {
-                run(directory, bytes, "fill");
-                for (int turn = 0; turn < Integer.parseInt(what); turn++) {
-                    run(directory, bytes, "recover");
-                }
-            }
+    public static void main(String[] args) throws InterruptedException {
+        switch (args[0]) {
+            case "fill" -> fill(Path.of(args[1]), Integer.parseInt(args[2]));
+            case "recover" -> recover(Path.of(args[1]));
+            default -> throw new IllegalArgumentException("no such step: " + args[0]);
         }
-    }
-
-    private static void run(Path directory, String bytes, String what) throws IOException, InterruptedException {
-        new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx512m",
-                "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"),
-                StoreRecovery.class.getName(), directory.toString(), bytes, what).inheritIO().start().waitFor();
     }
 
     private static DurableAcceptorStore store(Path directory) {

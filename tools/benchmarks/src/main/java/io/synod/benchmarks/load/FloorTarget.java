@@ -1,6 +1,8 @@
-package io.synod.benchmarks;
+package io.synod.benchmarks.load;
 
-import io.synod.benchmarks.FloorSocket.Part;
+import io.synod.benchmarks.harness.Jvm;
+import io.synod.benchmarks.load.FloorSocket.Part;
+import io.synod.cli.load.LoadGenerator;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -11,30 +13,22 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.Histogram;
 
 /**
  * What this machine takes for the datagrams and syncs of one instance, between processes that do nothing else. A client sends to a proposer,
  * that to three acceptors, and each of these writes to a file that need not grow, syncs it, and answers the client, which waits for two.
  *
- * <pre>
- *   java -cp 'target/classes:target/lib/*' io.synod.benchmarks.LatencyFloor DIRECTORY [SECONDS [memory|durable OUTSTANDING BYTES]]
- * </pre>
- *
- * Prints p50 in microseconds with and without the syncs. Given a load, it sends all that Synod does, sealed: votes also go to the proposer and
- * a learner, and the values to the client and the learner, which stores them. It then prints values a second and p50.
+ * <p>Its own arguments are {@code DIRECTORY memory|durable whole|bare}. The whole floor sends all that Synod does, sealed: votes also go to the
+ * proposer and a learner, and the values to the client and the learner, which stores them. The bare one has no seals and no learner.
  */
-public final class LatencyFloor {
+public final class FloorTarget {
 
     private static final int ACCEPTORS = 3;
     private static final int QUORUM = 2;
-    private static final int VALUE_BYTES = 116;
     private static final int BLOCK_BYTES = 4 << 10;
     private static final int FILE_BYTES = 16 << 20;
     private static final int LEARNER_SYNC_BYTES = 4 << 20;
     private static final int BUNDLE_VOTES_MAX = 4;
-    private static final int TURNS = 3;
     private static final String ROLE = "--role";
 
     private final Path directory;
@@ -42,7 +36,7 @@ public final class LatencyFloor {
     private final boolean whole;
     private final int bytes;
 
-    private LatencyFloor(Path directory, boolean syncs, boolean whole, int bytes) {
+    private FloorTarget(Path directory, boolean syncs, boolean whole, int bytes) {
         this.directory = directory;
         this.syncs = syncs;
         this.whole = whole;
@@ -51,32 +45,17 @@ public final class LatencyFloor {
 
     /** Measures, or, started by itself, is one of the other processes. */
     public static void main(String[] args) throws Exception {
-        Path directory = Files.createDirectories(Path.of(args[0]));
-        if (args.length > 1 && args[1].equals(ROLE)) {
-            new LatencyFloor(directory, Boolean.parseBoolean(args[3]), Boolean.parseBoolean(args[4]),
+        if (args[0].equals(ROLE)) {
+            new FloorTarget(Path.of(args[2]), Boolean.parseBoolean(args[3]), Boolean.parseBoolean(args[4]),
                     Integer.parseInt(args[5]))
-                    .serve(args[2], List.of(args).subList(6, args.length).stream().map(Integer::valueOf).toList());
+                    .serve(args[1], List.of(args).subList(6, args.length).stream().map(Integer::valueOf).toList());
             return;
         }
-        int seconds = args.length > 1 ? Integer.parseInt(args[1]) : 5;
-        if (args.length > 2) {
-            int outstanding = Integer.parseInt(args[3]);
-            Histogram micros =
-                    new LatencyFloor(directory, args[2].equals("durable"), true,
-                            outstanding * Integer.parseInt(args[4]))
-                            .measure(seconds);
-            System.out.printf("%d %d%n", micros.getTotalCount() * outstanding / seconds,
-                    micros.getValueAtPercentile(50));
-            return;
-        }
-        for (int turn = 0; turn < TURNS; turn++) {
-            System.out.printf("without syncs %,d µs, with syncs %,d µs%n",
-                    new LatencyFloor(directory, false, false, VALUE_BYTES).measure(seconds).getValueAtPercentile(50),
-                    new LatencyFloor(directory, true, false, VALUE_BYTES).measure(seconds).getValueAtPercentile(50));
-        }
+        LoadProgram.run(args, own -> load -> new FloorTarget(Path.of(own.get(0)), own.get(1).equals("durable"),
+                own.get(2).equals("whole"), load.outstanding() * load.valueBytes()).drive(load));
     }
 
-    private Histogram measure(int seconds) throws Exception {
+    private void drive(LoadGenerator load) throws Exception {
         List<Process> processes = new ArrayList<>();
         try (FloorSocket socket = new FloorSocket(whole)) {
             int learner = whole ? start(processes, "learner", List.of()) : 0;
@@ -84,7 +63,7 @@ public final class LatencyFloor {
             for (int id = 0; id < ACCEPTORS; id++) {
                 acceptors.add(start(processes, "acceptor", List.of(id, socket.port(), learner)));
             }
-            return load(socket, start(processes, "proposer", acceptors), seconds);
+            submit(socket, start(processes, "proposer", acceptors), load);
         } finally {
             processes.forEach(Process::destroyForcibly);
         }
@@ -92,13 +71,11 @@ public final class LatencyFloor {
 
     /** Starts a process with the options of this one, and returns the port that it says it has. */
     private int start(List<Process> processes, String role, List<Integer> numbers) throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), LatencyFloor.class.getName(),
-                directory.toString(), ROLE, role, String.valueOf(syncs), String.valueOf(whole), String.valueOf(bytes)));
-        numbers.forEach(number -> command.add(number.toString()));
-        Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        List<Object> arguments = new ArrayList<>(List.of(ROLE, role, directory, syncs, whole, bytes));
+        arguments.addAll(numbers);
+        Jvm jvm = new Jvm(ManagementFactory.getRuntimeMXBean().getInputArguments(), Jvm.PLAIN.classPath());
+        Process process = new ProcessBuilder(jvm.command(FloorTarget.class.getName(), arguments))
+                .redirectError(ProcessBuilder.Redirect.INHERIT).start();
         processes.add(process);
         String port = process.inputReader(StandardCharsets.UTF_8).readLine();
         if (port == null) {
@@ -107,12 +84,11 @@ public final class LatencyFloor {
         return Integer.parseInt(port);
     }
 
-    /** Warms up for twice as long as it measures. */
-    private Histogram load(FloorSocket socket, int proposer, int seconds) throws Exception {
-        Histogram micros = new Histogram(3);
-        long begin = System.nanoTime();
-        for (long number = 1, now = begin; now - begin < TimeUnit.SECONDS.toNanos(3L * seconds); number++) {
-            long sent = now;
+    /** All outstanding values travel as one batch, and the next batch follows when a quorum has answered. */
+    private void submit(FloorSocket socket, int proposer, LoadGenerator load) throws Exception {
+        load.begin();
+        for (long number = 1; !load.isOver(); number++) {
+            long sentNanos = System.nanoTime();
             socket.send(proposer, number, bytes);
             for (int votes = 0, missing = whole ? bytes : 0; votes < QUORUM || missing > 0;) {
                 Part part = socket.receive();
@@ -121,12 +97,8 @@ public final class LatencyFloor {
                     missing -= part.bytes();
                 }
             }
-            now = System.nanoTime();
-            if (now - begin > TimeUnit.SECONDS.toNanos(2L * seconds)) {
-                micros.recordValue((now - sent) / 1_000);
-            }
+            load.done(load.outstanding(), sentNanos);
         }
-        return micros;
     }
 
     /** Says which port it has, and ends with the process that started this one. */

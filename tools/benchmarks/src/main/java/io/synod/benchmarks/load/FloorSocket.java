@@ -1,4 +1,4 @@
-package io.synod.benchmarks;
+package io.synod.benchmarks.load;
 
 import io.synod.udp.UdpSettings;
 import java.io.IOException;
@@ -12,7 +12,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** A blocking socket on loopback for {@link LatencyFloor}. Its datagrams have a head and so many zeros, sealed by a key that is no secret. */
+/** A blocking socket on loopback for {@link FloorTarget}. Its datagrams have a head and so many zeros, sealed by a key that is no secret. */
 final class FloorSocket implements AutoCloseable {
 
     /**

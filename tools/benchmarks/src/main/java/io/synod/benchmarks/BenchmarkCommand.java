@@ -1,0 +1,64 @@
+package io.synod.benchmarks;
+
+import io.synod.benchmarks.harness.Point;
+import io.synod.benchmarks.harness.Span;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cluster.ConfigurationException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** What {@code tools/benchmarks/run} starts: one subcommand for each benchmark. */
+@Command(
+        name = "tools/benchmarks/run",
+        synopsisSubcommandLabel = "NAME",
+        commandListHeading = "%nNames:%n",
+        description = "Runs a benchmark. Each turn goes to standard error, the result to standard output. "
+                + "Ctrl-C ends it with the result so far.",
+        subcommands = {
+                CompareBenchmark.class, AlternateBenchmark.class, PeersBenchmark.class, LibraryBenchmark.class,
+                LimitsBenchmark.class, ProfileBenchmark.class, SealCostBenchmark.class, FloodCostBenchmark.class,
+                ScrapeCostBenchmark.class, SubscribersBenchmark.class, StalledSubscriberBenchmark.class,
+                RecoverBenchmark.class, StoreRecoveryBenchmark.class, SealsBenchmark.class
+        })
+public final class BenchmarkCommand {
+
+    @Option(names = {"-h", "--help"}, usageHelp = true, scope = ScopeType.INHERIT, description = "Shows this help.")
+    boolean help;
+
+    public static void main(String[] args) {
+        System.exit(commandLine().execute(args));
+    }
+
+    static CommandLine commandLine() {
+        return new CommandLine(new BenchmarkCommand())
+                .registerConverter(Span.class, Span::parse)
+                .registerConverter(Point.class, Point::parse)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                // What a benchmark does not know, and all that follows, belongs to the command of synod that it runs.
+                .setStopAtUnmatched(true)
+                .setExecutionExceptionHandler((failure, command, _) -> report(failure, command.getErr()).code());
+    }
+
+    private static ExitStatus report(Exception failure, PrintWriter err) throws Exception {
+        ExitStatus status = switch (failure) {
+            case InterruptedException _ -> ExitStatus.INTERRUPTED;
+            case CommandFailure known -> known.status();
+            case ConfigurationException _ -> ExitStatus.USAGE;
+            case IOException _ -> ExitStatus.FAILED;
+            default -> throw failure;
+        };
+        if (status != ExitStatus.INTERRUPTED) {
+            err.println("benchmarks: "
+                    + (failure instanceof IOException io ? CommandFailure.text(io) : failure.getMessage()));
+        }
+        for (Throwable cleanUp : failure.getSuppressed()) {
+            err.println("benchmarks: " + cleanUp.getMessage());
+        }
+        return status;
+    }
+}

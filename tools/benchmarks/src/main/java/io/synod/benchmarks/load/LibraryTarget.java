@@ -1,0 +1,126 @@
+package io.synod.benchmarks.load;
+
+import io.synod.Codec;
+import io.synod.Command;
+import io.synod.Log;
+import io.synod.Query;
+import io.synod.Replicated;
+import io.synod.Synod;
+import io.synod.cli.load.LoadGenerator;
+import io.synod.cli.load.LoadTarget;
+import io.synod.lock.Lease;
+import io.synod.lock.Locks;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
+
+/** Loads a cluster through the library. Its own arguments are {@code CLUSTER-FILE append|call|read|lock|one-lock}. */
+public final class LibraryTarget implements LoadTarget {
+
+    interface Counter {
+        @Command
+        long increment();
+
+        @Query
+        long count();
+    }
+
+    private static final class InMemory implements Counter {
+        private long count;
+
+        @Override
+        public long increment() {
+            return ++count;
+        }
+
+        @Override
+        public long count() {
+            return count;
+        }
+    }
+
+    /** One chain of calls in so many is timed: a clock and a histogram cost as much as an append, and synod bench times whole blocks. */
+    private static final int TIMED_EVERY = 50;
+
+    private final Path clusterFile;
+    private final String operation;
+
+    private LibraryTarget(Path clusterFile, String operation) {
+        this.clusterFile = clusterFile;
+        this.operation = operation;
+    }
+
+    public static void main(String[] arguments) throws InterruptedException {
+        LoadProgram.run(arguments, own -> new LibraryTarget(Path.of(own.get(0)), own.get(1)));
+    }
+
+    @Override
+    public void drive(LoadGenerator load) throws Exception {
+        try (Synod synod = Synod.connect(clusterFile)) {
+            switch (operation) {
+                case "append" -> {
+                    Log<byte[]> log = synod.log(Codec.BYTES);
+                    byte[] value = new byte[load.valueBytes()];
+                    pipeline(load, () -> log.append(value));
+                }
+                case "call" -> {
+                    try (Replicated<Counter> counter = synod.replicate("counter", Counter.class, new InMemory())) {
+                        pipeline(load, () -> counter.async(Counter::increment));
+                    }
+                }
+                case "read" -> {
+                    try (Replicated<Counter> counter = synod.replicate("counter", Counter.class, new InMemory())) {
+                        Callers.repeat(load, _ -> counter.read().count());
+                    }
+                }
+                case "lock", "one-lock" -> {
+                    boolean one = operation.equals("one-lock");
+                    try (Locks locks = new Locks(synod, "locks")) {
+                        Callers.repeat(load, caller -> {
+                            try (Lease lease = locks.acquire(one ? "lock" : "lock " + caller)) {
+                                lease.fencingNumber();
+                            }
+                        });
+                    }
+                }
+                default -> throw new IllegalArgumentException("no such operation: " + operation);
+            }
+        }
+    }
+
+    /** Keeps chains of calls under way, in each of which the outcome of one call begins the next. */
+    private static void pipeline(LoadGenerator load, Supplier<CompletableFuture<?>> call) throws InterruptedException {
+        CountDownLatch ended = new CountDownLatch(load.outstanding());
+        load.begin();
+        // One outcome begins all chains, so that their calls go out together from the first on.
+        var _ = call.get().whenComplete((_, _) -> {
+            for (int i = 0; i < load.outstanding(); i++) {
+                next(load, call, ended, i % TIMED_EVERY == 0);
+            }
+        });
+        ended.await();
+    }
+
+    private static void next(LoadGenerator load, Supplier<CompletableFuture<?>> call, CountDownLatch ended,
+            boolean timed) {
+        if (load.isOver()) {
+            ended.countDown();
+            return;
+        }
+        long begunNanos = timed ? System.nanoTime() : 0;
+        var _ = call.get().whenComplete((_, failure) -> {
+            if (failure != null) {
+                load.fail(failure);
+                ended.countDown();
+                return;
+            }
+            if (timed) {
+                load.done(1, begunNanos);
+            } else {
+                load.doneUntimed(1);
+            }
+            next(load, call, ended, timed);
+        });
+    }
+}

@@ -1,0 +1,39 @@
+package io.synod.benchmarks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine.ParseResult;
+
+class BenchmarkCommandTests {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nothing-of-the-kind                       | nothing-of-the-kind
+            compare /no/checkout                      | /no/checkout is no checkout of Synod
+            compare . --duration 1500ms               | must be whole seconds
+            compare . --points 100                    | no such point: 100
+            peers --workload put-get --points 2000x64 | at most 1000 callers
+            peers --against etcd                      | etcd has no client for the workload append
+            library 0                                 | TURNS
+            limits 1 --memory                         | write 'memory' after TURNS
+            subscribers 1 xml 1                       | no such kind of subscriber: xml
+            store-recovery 100 3 4                    | '4'
+            """)
+    void wrongArgumentsAreRefusedBeforeAnythingStarts(String arguments, String cause) {
+        StringWriter err = new StringWriter();
+        assertThat(BenchmarkCommand.commandLine().setErr(new PrintWriter(err)).execute(arguments.split(" "))).isEqualTo(2);
+        assertThat(err.toString()).contains(cause);
+    }
+
+    @Test
+    void theValueOfAnOptionOfSynodUpIsNotTakenForAParameter() {
+        ParseResult parsed = BenchmarkCommand.commandLine().parseArgs("seal-cost", "100", "--acceptors", "5").subcommand();
+        assertThat(parsed.matchedPositionals()).hasSize(1);
+        assertThat(parsed.unmatched()).containsExactly("--acceptors", "5");
+    }
+}
