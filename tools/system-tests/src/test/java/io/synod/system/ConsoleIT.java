@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.openqa.selenium.Keys;
 
 /**
  * The console in a real browser, on a real cluster: it shows what is submitted, says what is down, and recovers. With the
@@ -78,9 +79,7 @@ class ConsoleIT {
                 verdict(browser, "Overloaded.");
                 assertThat(browser.text("#verdict")).contains("Acceptors have no room (", "new values are refused",
                         "learner-1 lacks");
-                browser.key("s");
-                browser.type("no room for this");
-                browser.key("Enter");
+                browser.type("s", "no room for this", Keys.ENTER);
                 browser.await("the page says that the value is not taken", SOON,
                         "document.getElementById('submitted').textContent.includes('certainly not submitted')");
                 picture(browser, "overloaded");
@@ -107,23 +106,22 @@ class ConsoleIT {
             access(browser, "This token is not known here.");
             enter(browser, guarded.token("reader"));
             verdict(browser, "Healthy.");
-            browser.key("s");
-            browser.type("from who may not");
-            browser.key("Enter");
+            browser.type("s", "from who may not", Keys.ENTER);
             access(browser, "takes the role submitter, and the token of reader has the role reader");
             enter(browser, guarded.token("operator"));
             browser.evaluate("document.activeElement.blur()");
             aValueIsSubmittedByKeysAndArrives(browser);
             assertThat(browser.evaluate("document.cookie + location.href + localStorage.length"))
                     .isEqualTo("http://127.0.0.1:" + cluster.httpPort("learner-0") + "/0");
-            browser.evaluate("document.getElementById('forget').click()");
+            browser.click("#forget");
             verdict(browser, "A token is needed.");
         }
     }
 
     private static void enter(Browser browser, String token) {
-        browser.evaluate("document.getElementById('token').value = '" + token
-                + "'; document.querySelector('#access button').click()");
+        browser.click("#token");
+        browser.type(token);
+        browser.click("#access button");
     }
 
     private static void access(Browser browser, String words) {
@@ -137,23 +135,20 @@ class ConsoleIT {
     }
 
     private static void aValueIsSubmittedByKeysAndArrives(Browser browser) {
-        browser.key("s");
-        browser.type("from the browser \u00e4\u00f6\u00fc");
-        browser.key("Enter");
+        browser.type("s", "from the browser \u00e4\u00f6\u00fc", Keys.ENTER);
         browser.await("the value is decided", SOON,
                 "document.getElementById('submitted').textContent.startsWith('Decided at ')");
         browser.await("the value is in the list", SOON,
                 "document.querySelector('#stream tbody').textContent.includes('from the browser \u00e4\u00f6\u00fc')");
         browser.evaluate("document.activeElement.blur()");
-        browser.key("/");
-        browser.type("from the browser");
+        browser.type("/", "from the browser");
         browser.await("the list is filtered", SOON, "document.querySelectorAll('#stream tbody tr').length === 1");
-        browser.evaluate(
-                "const f = document.getElementById('filter'); f.value = ''; f.dispatchEvent(new Event('input')); f.blur()");
-        browser.key("p");
+        browser.type(Keys.BACK_SPACE.toString().repeat("from the browser".length()));
+        browser.evaluate("document.activeElement.blur()");
+        browser.type("p");
         browser.await("the list is paused", SOON,
                 "document.getElementById('pause').getAttribute('aria-pressed') === 'true'");
-        browser.key("p");
+        browser.type("p");
     }
 
     private static void valuesThatLookAlikeAreToldApart(Browser browser) {
@@ -173,11 +168,14 @@ class ConsoleIT {
         String all = "document.querySelector('#stream td:nth-child(3) button')";
         browser.await("the value is there with its size", SOON, all + "?.textContent === 'all 4,000 bytes'");
         browser.evaluate(
-                "addEventListener('copy', (event) => { window.copied = event.clipboardData.getData('text/plain'); });"
-                        + all + ".click(); document.getElementById('whole-copy').click()");
+                "addEventListener('copy', (event) => { window.copied = event.clipboardData.getData('text/plain'); })");
+        browser.click("#stream td:nth-child(3) button");
+        browser.click("#whole-copy");
         assertThat(browser.text("#whole-copied")).isEqualTo("Copied.");
         assertThat(browser.evaluate("String(window.copied === '\u00e4\\r\\n'.repeat(1000))")).isEqualTo("true");
         browser.evaluate("document.getElementById('whole').close()");
+        // The click has scrolled the list, and the pictures should show the newest values.
+        browser.evaluate("document.getElementById('stream').closest('div').scrollTo(0, 0)");
     }
 
     /** Ten seconds are not enough to read all that came, page by page. */
@@ -191,15 +189,15 @@ class ConsoleIT {
     }
 
     private static void aTrimIsExplainedAndDone(ProcessCluster cluster, Browser browser) {
-        browser.evaluate("document.querySelector('[popovertarget=menu]').click();"
-                + " document.getElementById('trim-open').click()");
+        browser.click("[popovertarget=menu]");
+        browser.click("#trim-open");
         browser.type("2");
         assertThat(browser.text("#trim-text")).contains("forget instances 1 to 2 for good");
         assertThat(cluster.role("acceptor-0", "acceptor").path("trimPoint").asLong()).isZero();
-        browser.evaluate("document.querySelector('#trim .danger').click()");
+        browser.click("#trim .danger");
         browser.await("acceptors have trimmed", SOON,
                 "document.getElementById('trimmed').textContent.startsWith('Acceptors have trimmed up to 2')");
-        browser.evaluate("document.getElementById('trim-close').click()");
+        browser.click("#trim-close");
     }
 
     private void aLeaderThatIsKilledIsMissedAndReplaced(ProcessCluster cluster, Browser browser) {
@@ -209,7 +207,7 @@ class ConsoleIT {
         cluster.kill(other);
         cluster.kill(leader);
         verdict(browser, "No leader.");
-        assertThat(browser.text("#verdict")).contains("No proposer runs", "proposer-0", "proposer-1");
+        assertThat(browser.text("#verdict")).contains("No proposer runs", "proposer-0", "proposer-1", "Start one.");
         picture(browser, "no-leader");
         cluster.synod().run("start", "proposer", "2").requireOk();
         verdict(browser, "Healthy.");
@@ -245,7 +243,7 @@ class ConsoleIT {
                 .isNotEmpty().isEqualTo(browser.evaluate(
                         "[...document.querySelectorAll('article')].map((article) => article.id).join()"));
         browser.await("the console is a link", SOON, "!document.getElementById('back').hidden");
-        browser.evaluate("document.getElementById('back').click()");
+        browser.click("#back");
         verdict(browser, "Healthy.");
     }
 

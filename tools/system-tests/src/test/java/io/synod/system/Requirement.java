@@ -17,8 +17,8 @@ enum Requirement {
     DOCKER("a running Docker"),
     /** The commands {@code prometheus} and {@code promtool}. */
     PROMETHEUS("the commands prometheus and promtool (Debian has them in the package prometheus)"),
-    /** A Chromium that runs without a screen. */
-    CHROMIUM("the command chromium (Debian has it in the package of that name)"),
+    /** A Chromium that runs without a screen, and the driver through which Selenium controls it. */
+    CHROMIUM("the commands chromium and chromedriver (Debian has them in chromium and chromium-driver)"),
     /** The command {@code python3}, with its standard library. */
     PYTHON("the command python3"),
     /** The command {@code openssl}. */
