@@ -95,11 +95,14 @@ public record Verdict(Level level, String title, String text) {
 
     private static String election(ClusterReport now) {
         List<ServiceReport> ready = those(now, RoleType.PROPOSER, proposer -> proposer.absence() == null);
-        return ready.isEmpty()
-                ? "No proposer runs or answers: " + list(now.with(RoleType.PROPOSER), Verdict::absence) + "."
-                        + advice(now)
-                : "An election should take about a second; " + names(ready)
-                        + (ready.size() == 1 ? " stands ready." : " stand ready.");
+        if (!ready.isEmpty()) {
+            return "An election should take about a second; " + names(ready)
+                    + (ready.size() == 1 ? " stands ready." : " stand ready.");
+        }
+        List<ServiceReport> proposers = now.with(RoleType.PROPOSER);
+        boolean unseen = proposers.stream().allMatch(proposer -> proposer.presence() == Presence.UNSEEN);
+        return "No proposer runs or answers: " + list(proposers, Verdict::absence) + (unseen ? ". Start one." : ".")
+                + advice(now);
     }
 
     private static String noRoom(ClusterReport now, ServiceReport leader) {
@@ -109,7 +112,8 @@ public record Verdict(Level level, String title, String text) {
         List<ServiceReport> disks = those(now, RoleType.ACCEPTOR, ServiceReport::isDiskNearlyFull);
         if (!disks.isEmpty()) {
             return refusal
-                    + (disks.size() == 1 ? "The disk of " + names(disks) + " is" : "The disks of " + names(disks) + " are")
+                    + (disks.size() == 1 ? "The disk of " + names(disks) + " is"
+                            : "The disks of " + names(disks) + " are")
                     + " nearly full: make room there.";
         }
         List<ServiceReport> late =

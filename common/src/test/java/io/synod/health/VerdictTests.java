@@ -93,6 +93,8 @@ class VerdictTests {
         down("proposer-1");
         expect(BAD, NO_LEADER + "No proposer runs or answers: proposer-0 is down; proposer-1 is down."
                 + " ./synod up starts what is down.", false, false);
+        silent("proposer-0", "proposer-1");
+        assertThat(verdict()).endsWith("proposer-0 is not there; proposer-1 is not there. Start one.");
     }
 
     @Test
