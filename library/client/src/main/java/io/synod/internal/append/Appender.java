@@ -30,12 +30,12 @@ public final class Appender implements AutoCloseable {
     private final ClientNode node;
     private final ValueSubmissions submissions;
     private final Callbacks callbacks;
-    /** Where outcomes are told. */
+    /** Runs the code that is told the outcomes. */
     private final Executor outcomes;
-    /** Of the thread of the callbacks. */
+    /** Holds the values that a callback has submitted. Only the thread of the callbacks uses it. */
     private ValueGroup putOff = new ValueGroup();
     private ValueGroup held = new ValueGroup();
-    /** True until what was held has been sent, so that nothing overtakes it. */
+    /** Is true until the held commands have been sent, so that no value overtakes them. */
     private volatile boolean holds;
     private final ByteBudget budget = new ByteBudget(UNDER_WAY_BYTES);
     private volatile boolean hasOpenedSession;
@@ -76,9 +76,9 @@ public final class Appender implements AutoCloseable {
     }
 
     /**
-     * Submits a value as soon as there is room. What follows on outcomes that came together goes out together.
+     * Submits a value as soon as there is room. The values that one run of callbacks submits go out together.
      *
-     * @param outcome told once; must neither wait nor throw
+     * @param outcome is told the outcome once; it must neither wait nor throw
      */
     public void submit(byte[] value, @Nullable String key, Consumer<ValueOutcome> outcome) throws InterruptedException {
         takeRoom(value);
@@ -113,7 +113,7 @@ public final class Appender implements AutoCloseable {
         budget.give(ValueGroup.roomOf(value.length));
     }
 
-    /** Waits for room, and keeps a command back to go ahead of whatever any thread submits next. Not where values have keys. */
+    /** Waits for room, and keeps a command back to go ahead of whatever any thread submits next. An appender of keyed values must not use it. */
     public void hold(byte[] value, Consumer<ValueOutcome> outcome) throws InterruptedException {
         takeRoom(value);
         if (callbacks.isThisThread()) {
@@ -125,7 +125,7 @@ public final class Appender implements AutoCloseable {
         }
     }
 
-    /** Submits what is held, and values for which room was taken, at once and without waiting. */
+    /** Submits the held commands and a group whose room was taken, at once and without waiting. */
     public void submit(ValueGroup group) {
         if (!holds) {
             send(group);
@@ -161,7 +161,7 @@ public final class Appender implements AutoCloseable {
             callbacks.putOff(this::submitPutOff);
         }
         putOff.add(value, key, outcome);
-        // The next one may wait for room, which must not be taken by what waits here.
+        // The next value may wait for room, so the values that are put off must not use up the budget.
         if (putOff.room() >= PUT_OFF_BYTES_MAX) {
             submitPutOff();
         }
@@ -175,7 +175,7 @@ public final class Appender implements AutoCloseable {
         }
     }
 
-    /** To be called before this thread waits: what it submitted must not wait for that. */
+    /** Sends what this thread has submitted. A thread calls it before it waits, or its own values would wait with it. */
     public void submitAll() {
         if (callbacks.isThisThread()) {
             submitPutOff();
@@ -183,7 +183,7 @@ public final class Appender implements AutoCloseable {
         node.loop().beforeWaiting();
     }
 
-    /** Runs what an application has hung on an outcome. */
+    /** Runs a callback of the application. */
     public void callBack(Runnable task) {
         callbacks.execute(task, node.loop()::runOrWake);
     }

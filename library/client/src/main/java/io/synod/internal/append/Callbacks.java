@@ -10,18 +10,18 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Runs what applications hang on outcomes, one after the other: on the loop that has the outcomes, or on a thread of its own. Who hands something
- * over wakes that thread only if nothing else waits: outcomes come by the hundred thousand a second. Thread-safe.
+ * Runs the application's callbacks, one at a time. They run on the loop that has the outcomes, or on a thread of their own. That thread is woken
+ * only for the first of the waiting callbacks, because outcomes come by the hundred thousand a second. Thread-safe.
  */
 public final class Callbacks implements Executor, SideTask, AutoCloseable {
 
     private final ConcurrentLinkedQueue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    /** How many were handed over and not run; who raises it from 0 wakes the thread. */
+    /** Counts the tasks that have not run yet. The thread that raises it from 0 has them started. */
     private final AtomicInteger waiting = new AtomicInteger();
     private final Thread thread = Thread.ofPlatform().name("synod-callbacks").daemon().unstarted(this::run);
-    /** Held by the thread that runs them. */
+    /** The thread that runs the tasks holds this lock. */
     private final ReentrantLock running = new ReentrantLock();
-    /** Of that thread. */
+    /** Only the thread that holds the lock uses this queue. */
     private final ArrayDeque<Runnable> putOff = new ArrayDeque<>();
     private volatile boolean closed;
     private volatile boolean ended;
@@ -30,12 +30,12 @@ public final class Callbacks implements Executor, SideTask, AutoCloseable {
         thread.start();
     }
 
-    /** Whether this is the thread that runs them now. */
+    /** Returns whether the calling thread runs the tasks now. */
     boolean isThisThread() {
         return running.isHeldByCurrentThread();
     }
 
-    /** Called by a task: has something run right after it. */
+    /** Runs a task right after the one that calls this method. */
     void putOff(Runnable task) {
         putOff.add(task);
     }
@@ -45,14 +45,14 @@ public final class Callbacks implements Executor, SideTask, AutoCloseable {
         execute(task, SideTask::wake);
     }
 
-    /** @param starter is given this, to run or to wake it, unless that was seen to already */
+    /** @param starter runs these callbacks or wakes their thread; it is not called if earlier tasks still wait */
     void execute(Runnable task, Consumer<SideTask> starter) {
         tasks.add(task);
         if (waiting.getAndIncrement() == 0) {
             starter.accept(this);
         }
         if (ended) {
-            // Outcomes come also after the end.
+            // Outcomes still come after the thread has ended.
             runUpTo(Integer.MAX_VALUE);
         }
     }
@@ -81,7 +81,7 @@ public final class Callbacks implements Executor, SideTask, AutoCloseable {
         runUpTo(Integer.MAX_VALUE);
     }
 
-    /** Returns whether nothing is left. */
+    /** Returns whether no task is left. */
     private boolean runAndUnlock(int tasksMax) {
         try {
             return waiting.addAndGet(-runUpTo(tasksMax)) == 0;
@@ -102,7 +102,7 @@ public final class Callbacks implements Executor, SideTask, AutoCloseable {
         return done;
     }
 
-    /** Runs a task, whose failure ends nothing else. */
+    /** Runs a task. Its exception is reported, and the other tasks still run. */
     private static void runOne(Runnable task) {
         try {
             task.run();
@@ -112,7 +112,7 @@ public final class Callbacks implements Executor, SideTask, AutoCloseable {
         }
     }
 
-    /** Ends the thread when everything handed over was run. */
+    /** Ends the thread once all tasks have run. */
     @Override
     public void close() {
         closed = true;

@@ -8,12 +8,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values that are submitted by one call, and who waits for each. So the client's loop works once a group, not once a value. One thread fills
- * it; once it is submitted, any may read it.
+ * Holds values that are submitted together, and the receiver of each outcome. The client's loop then works once a group instead of once a value.
+ * One thread fills a group, and any thread may read it once it is submitted.
  */
 public final class ValueGroup {
 
-    /** What a value counts beside its bytes, for what is kept of it. */
+    /** A value counts so many bytes more than its length, for the objects that track it. */
     private static final int OVERHEAD_BYTES = 256;
 
     private final List<Bytes> values = new ArrayList<>();
@@ -21,7 +21,7 @@ public final class ValueGroup {
     private final List<Consumer<ValueOutcome>> receivers = new ArrayList<>();
     private long room;
 
-    /** The room that a value of so many bytes takes while it is under way. */
+    /** Returns the room that a value of so many bytes takes while it is under way. */
     static long roomOf(int bytes) {
         return (long) bytes + OVERHEAD_BYTES;
     }
@@ -35,12 +35,12 @@ public final class ValueGroup {
         return sum;
     }
 
-    /** Whether a value may join: all have an idempotency key, or none has. */
+    /** Returns whether a value may join. Either all values of a group have an idempotency key, or none has. */
     boolean takes(@Nullable String key) {
         return isEmpty() || keys.isEmpty() == (key == null);
     }
 
-    /** Adds a value that it {@link #takes}. */
+    /** Adds a value that this group {@link #takes}. */
     public ValueGroup add(byte[] value, @Nullable String key, Consumer<ValueOutcome> receiver) {
         values.add(Bytes.wrap(value));
         if (key != null) {
@@ -51,7 +51,7 @@ public final class ValueGroup {
         return this;
     }
 
-    /** Adds the values of a group that it {@link #takes}. */
+    /** Adds the values of another group, which this group {@link #takes}. */
     ValueGroup addAll(ValueGroup other) {
         values.addAll(other.values);
         keys.addAll(other.keys);
@@ -68,18 +68,18 @@ public final class ValueGroup {
         return values;
     }
 
-    /** The key of each value; null if they have none. */
+    /** Returns the key of each value; null if the values have no keys. */
     @Nullable
     List<Bytes> keys() {
         return keys.isEmpty() ? null : keys;
     }
 
-    /** The room that all values take. */
+    /** Returns the room that all values take. */
     long room() {
         return room;
     }
 
-    /** Tells the outcomes of values that follow each other, given that of the first. */
+    /** Tells the outcomes of values that follow each other, given the outcome of the first. */
     void tell(int first, int count, ValueOutcome outcome) {
         for (int i = 0; i < count; i++) {
             receivers.get(first + i).accept(outcome.further(i));

@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One WebSocket to a learner. Frames are asked for as they are taken, so a slow reader holds up the learner's thread for this connection and
- * nothing piles up here. One thread takes.
+ * One WebSocket to a learner. It asks for a new frame whenever the reader takes one, so a slow reader holds up only the learner's thread for this
+ * connection, and no frames pile up here. One thread takes the frames.
  */
 final class LearnerConnection implements WebSocket.Listener, AutoCloseable {
 
@@ -32,10 +32,10 @@ final class LearnerConnection implements WebSocket.Listener, AutoCloseable {
     /** A learner pings every 15 seconds. */
     private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(40);
 
-    /** Close code or HTTP status where a connection broke without one. */
+    /** Stands for the close code of a connection that broke without one. */
     static final int BROKEN = 1_006;
 
-    /** The learner refuses, or is not there. */
+    /** The learner refuses the connection, or is not there. */
     static final class NotOpenedException extends IOException {
         private static final long serialVersionUID = 1L;
         private final transient Disconnection end;
@@ -51,12 +51,12 @@ final class LearnerConnection implements WebSocket.Listener, AutoCloseable {
     }
 
     private final LinkedBlockingQueue<Object> frames = new LinkedBlockingQueue<>();
-    /** Buffers of frames that were read, for those that come: new ones would cost more than all that is done with their bytes. */
+    /** Keeps the buffers of read frames for later frames, because allocating a buffer costs more than reading its bytes. */
     private final ArrayBlockingQueue<ByteBuffer> spare = new ArrayBlockingQueue<>(FRAMES_AHEAD);
     private final AtomicBoolean ended = new AtomicBoolean();
-    /** The beginning of a frame of which more comes. */
+    /** Holds the parts of a frame that is not complete yet. */
     private ByteBuffer parts = NONE;
-    /** The frame that was taken last. */
+    /** The reader took this frame last, and may still use it. */
     private ByteBuffer taken = NONE;
     private volatile long heardNanos = System.nanoTime();
     private @Nullable WebSocket socket;
@@ -64,7 +64,7 @@ final class LearnerConnection implements WebSocket.Listener, AutoCloseable {
     LearnerConnection() {}
 
     /**
-     * Connects.
+     * Connects to a learner.
      *
      * @param query what to read, as {@code docs/applications.md} has it
      * @throws NotOpenedException if there is no connection
@@ -98,7 +98,10 @@ final class LearnerConnection implements WebSocket.Listener, AutoCloseable {
         return new Disconnection(BROKEN, learner + " cannot be reached: " + cause);
     }
 
-    /** Waits for the next frame or for the {@link Disconnection}; null if there is none in time. A frame is the caller's until the next call. */
+    /**
+     * Waits for the next frame or for the {@link Disconnection}; returns null if neither comes in time. The caller may use a frame until the next
+     * call.
+     */
     @Nullable
     Object take(long nanos) throws InterruptedException {
         giveBack(taken);

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The learners of a cluster over HTTP.
+ * The learners of a cluster, as they are called over HTTP.
  *
- * @param calls how they are called
- * @param addresses where they answer, at least one
+ * @param calls how the learners are called
+ * @param addresses where the learners answer, at least one
  */
 public record Learners(ServiceCalls calls, List<PeerAddress> addresses) {
 
@@ -24,7 +24,7 @@ public record Learners(ServiceCalls calls, List<PeerAddress> addresses) {
         return new Learners(cluster.calls(null), List.copyOf(addresses));
     }
 
-    /** One to begin with, so that applications spread. */
+    /** Draws the learner to begin with, so that applications spread over all learners. */
     int any() {
         return ThreadLocalRandom.current().nextInt(addresses.size());
     }

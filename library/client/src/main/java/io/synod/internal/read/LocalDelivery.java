@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes of what is decided what is delivered, for readers in this process. It needs what the log amounts to at some instance; what is decided before
- * that has come is kept. Whenever an instance is missing it ends, for all readers. Not for several threads.
+ * Turns decided batches into delivered values for the readers in this process, dropping duplicates. It needs the log's state at some instance, and
+ * keeps the batches that are decided before that state has come. If an instance is missing, it ends all readers. Not thread-safe.
  */
 final class LocalDelivery {
 
@@ -24,7 +24,7 @@ final class LocalDelivery {
     private LogId log = LogId.UNKNOWN;
     private @Nullable LogState state;
 
-    /** Adds a reader; it has what comes after the state, once that is there. */
+    /** Adds a reader, which gets the instances after the state as soon as the state is there. */
     void add(LocalReader reader) {
         readers.add(reader);
         if (state != null) {
@@ -40,7 +40,7 @@ final class LocalDelivery {
         return !readers.isEmpty();
     }
 
-    /** Takes over the state at an instance that is not before the first one decided here. */
+    /** Takes over the log's state. No instance may be missing between that state and the first batch that was accepted. */
     void begin(LogId begun, LogState loaded) {
         log = begun;
         state = loaded;
@@ -51,7 +51,7 @@ final class LocalDelivery {
         recordedBytes = 0;
     }
 
-    /** Takes what was decided in the next instance. */
+    /** Takes the batch that was decided in the next instance. */
     void accept(Decided decided) {
         if (state != null) {
             follow(decided);
@@ -73,13 +73,13 @@ final class LocalDelivery {
             end();
             return;
         }
-        // The rolling hash, which the checksum is for, is compared among learners only.
+        // The checksum serves the rolling hash, which only learners compare.
         List<Run> runs = known.apply(decided.instance(), 0, decided.batch());
         LocalReader.Part part = new LocalReader.Part(decided.instance(), runs, bytes(decided));
         readers.removeIf(reader -> {
             boolean keepsUp = reader.add(part);
             if (!keepsUp) {
-                // A learner waits for a slow one.
+                // The slow reader continues at a learner, which can wait for it.
                 reader.end();
             }
             return !keepsUp;
@@ -90,7 +90,7 @@ final class LocalDelivery {
         return decided.batch().length() + INSTANCE_OVERHEAD_BYTES;
     }
 
-    /** Forgets everything. */
+    /** Ends all readers, and forgets the state. */
     void end() {
         state = null;
         recorded.clear();

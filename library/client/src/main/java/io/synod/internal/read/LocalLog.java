@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log as this process's own client node learns it: copies read here what was decided without waiting for a learner to send it. It begins with
- * what a learner says that the log amounts to, and ends where the node loses track; readers then continue at a learner, and may join again.
+ * The log as this process's own client node learns it. Copies read decided commands here without waiting for a learner to send them. The local log
+ * begins with the log's state that a learner gives, and it ends when the node loses track. Readers then continue at a learner, and may join again.
  * Thread-safe.
  */
 public final class LocalLog {
@@ -38,7 +38,7 @@ public final class LocalLog {
     private final ReadPointQuestions readPoints;
     private volatile long heardNanos;
 
-    // Of the loop's thread.
+    // Only the loop's thread uses these three.
     private final LocalDelivery delivery = new LocalDelivery();
     private boolean begun;
     private long attempts;
@@ -64,7 +64,7 @@ public final class LocalLog {
         return readPoints;
     }
 
-    /** Returns a reader, which has something to read soon, or is at its end. */
+    /** Returns a new reader, which soon either begins or ends. */
     LocalReader join() {
         LocalReader reader = new LocalReader(loop::runOrWake);
         if (!loop.execute((_, _) -> join(reader))) {
@@ -73,7 +73,7 @@ public final class LocalLog {
         return reader;
     }
 
-    /** This one reads no more. */
+    /** Removes a reader. The node stops following the log when the last reader has left. */
     void leave(LocalReader reader) {
         var _ = loop.execute((_, _) -> {
             delivery.remove(reader);
@@ -105,7 +105,7 @@ public final class LocalLog {
         });
     }
 
-    /** Whether acceptors reach the node, of which it else learns nothing. */
+    /** Returns whether acceptors reach the node. If they do not, the node learns nothing. */
     private boolean isHeard() {
         try {
             var _ = readPoints.ask().join();
@@ -126,7 +126,7 @@ public final class LocalLog {
         }
     }
 
-    /** Asks learners what the log amounts to at an instance or a later one; null if none says so. */
+    /** Asks learners for the log's state at this instance or a later one; returns null if no learner gives it. */
     private @Nullable LogState load(LogId log, long instance) {
         int learner = learners.any();
         for (int i = 0; i < TRIES; i++) {
@@ -149,7 +149,7 @@ public final class LocalLog {
         return null;
     }
 
-    /** Returns null if it is of another log, or of a version that this one does not know. */
+    /** Returns null if the state is of another log, or in a format that this version does not know. */
     private static @Nullable LogState read(byte[] body, LogId log) {
         ByteBuffer head = ByteBuffer.wrap(body);
         if (head.remaining() <= 2 * Long.BYTES || head.getLong() != log.value()) {
@@ -164,7 +164,7 @@ public final class LocalLog {
         }
     }
 
-    /** Takes what the client node hands out, on the loop's thread. */
+    /** Takes an output of the client node, on the loop's thread. */
     private void accept(Output output) {
         switch (output) {
             case Decided decided -> {
@@ -181,7 +181,7 @@ public final class LocalLog {
         }
     }
 
-    /** Readers go on elsewhere. On the loop's thread, also when it has ended. */
+    /** Sends the readers back to the learners. The loop's thread calls it, also when the loop has ended. */
     private void end() {
         begun = false;
         client.follow(false);
@@ -189,8 +189,8 @@ public final class LocalLog {
     }
 
     /**
-     * To be called by a reader for whom nothing came. Where nothing was decided for long, acceptors are asked whether that is so: a node that they do
-     * not reach must not hold up its readers.
+     * Asks acceptors whether they still reach the node, if nothing was decided for long. A reader calls it when nothing came, because a node that
+     * is cut off must not hold up its readers.
      */
     void requireHeard() {
         long now = System.nanoTime();

@@ -13,21 +13,21 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is delivered in this process, on its way to one reader. One thread adds, and one reads. While the reader waits, the thread that adds may
- * read in its place, which saves waking it.
+ * Carries the instances that are delivered in this process to one reader. One thread adds, and one thread reads. While the reader waits, the adding
+ * thread may read in its place, which saves waking the reader.
  */
 final class LocalReader implements SideTask {
 
     private static final long UNREAD_BYTES_MAX = 32L << 20;
 
     /**
-     * What is delivered at an instance.
+     * The values that one instance delivers.
      *
-     * @param bytes what it counts in memory
+     * @param bytes how much memory the part counts
      */
     record Part(long instance, List<Run> runs, int bytes) {
 
-        /** Whether the log ends here: after it a reader goes on elsewhere. */
+        /** Returns whether the local log ends here. The reader continues at a learner then. */
         boolean isEnd() {
             return instance == 0;
         }
@@ -37,7 +37,7 @@ final class LocalReader implements SideTask {
 
     private final ConcurrentLinkedQueue<Part> parts = new ConcurrentLinkedQueue<>();
     private final Consumer<SideTask> starter;
-    /** Held while another thread reads, and for the next two. */
+    /** Guards the next two fields, and is held while the adding thread reads in the reader's place. */
     private final ReentrantLock lent = new ReentrantLock();
     private @Nullable Predicate<Part> inPlace;
     private @Nullable Throwable failure;
@@ -47,12 +47,12 @@ final class LocalReader implements SideTask {
     private volatile long first = Long.MAX_VALUE;
     private volatile boolean ended;
 
-    /** @param starter is given this, to run or to wake it, when something was added */
+    /** @param starter runs this task or wakes the reader, whenever a part was added */
     LocalReader(Consumer<SideTask> starter) {
         this.starter = starter;
     }
 
-    /** What follows from an instance on. */
+    /** Says which log is added, and from which instance on. */
     void begin(LogId begun, long instance) {
         log = begun;
         first = instance;
@@ -71,25 +71,25 @@ final class LocalReader implements SideTask {
         wake();
     }
 
-    /** Whether everything from an instance on can be read here. */
+    /** Returns whether everything from an instance on can be read here. */
     boolean has(long instance) {
         return instance >= first;
     }
 
-    /** Whether nothing more is added. */
+    /** Returns whether no more parts are added. */
     boolean isEnded() {
         return ended;
     }
 
-    /** The log that is read; unknown before it has begun. */
+    /** Returns the log that is read; unknown before the reader has begun. */
     LogId log() {
         return log;
     }
 
     /**
-     * Waits for the next instance; null if there is none, which may be before the time is over.
+     * Waits for the next instance. Returns null if there is none, which may happen before the time is over.
      *
-     * @param meanwhile is offered instances on another thread, only during this call, and says whether it took each. What it throws is thrown here
+     * @param meanwhile is offered instances on another thread during this call, and returns whether it took each. This method throws what it throws
      */
     @Nullable
     Part take(long nanos, Predicate<Part> meanwhile) throws InterruptedException {
@@ -130,7 +130,7 @@ final class LocalReader implements SideTask {
             return;
         }
         try {
-            // One for each that was added, so that a loop is not kept for long.
+            // Each run reads only one part, so that the loop is not kept for long.
             Part next = parts.peek();
             if (next != null && inPlace != null && inPlace.test(next)) {
                 var _ = poll();

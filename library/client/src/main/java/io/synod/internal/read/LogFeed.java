@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The delivered log from a position on, whichever learner has it: where one goes, the next is asked for what follows. At the present it is read
- * from this process's own client node, if there is one that follows it. One thread reads.
+ * Reads the delivered log from a position on, from whichever learner has it. When a learner goes away, the feed asks the next learner for what
+ * follows. Once the feed has caught up, it reads from this process's own client node, if it was given one. One thread reads.
  */
 public final class LogFeed implements AutoCloseable {
 
@@ -27,18 +27,18 @@ public final class LogFeed implements AutoCloseable {
     private static final long RETRY_MILLIS_MIN = 10;
     private static final long RETRY_MILLIS_MAX = 1_000;
     private static final int INSTANCES_A_READ = 256;
-    /** How long a learner may be away that alone may have what follows: longer than its restart takes. */
+    /** The feed waits so long for the only learner that may have what follows. A learner's restart takes less time. */
     private static final long LACKING_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
     private static final long JOIN_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long JOIN_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
-    /** Takes what is read, in order, during a {@link #read}: on that thread, or on the client's loop. */
+    /** Takes the values in their order during a {@link #read}, on the reading thread or on the client's loop. */
     public interface Consumer {
 
-        /** A value. */
+        /** Takes a value. Its buffer is valid only during this call. */
         void value(long instance, int index, ByteBuffer value);
 
-        /** All values before this instance were given. */
+        /** Says that all values before this instance were given. A learner says so whenever it has sent all that it has. */
         void complete(long next);
 
         /** Says that the next values were submitted in this session, and are numbered there from {@code firstNumber} on. */
@@ -52,16 +52,16 @@ public final class LogFeed implements AutoCloseable {
     private final String start;
     private final @Nullable LocalLog local;
     private LogId log;
-    /** Where to read on, once something was read. */
+    /** The feed reads on at this instance and index. The instance is 0 until something was read. */
     private long instance;
     private int index;
     private int learner;
-    /** The learners that lack what follows, since when, and what the last of them said. */
+    /** These learners lack what follows. The next two fields say since when, and what the last of them said. */
     private final Set<PeerAddress> lacking = new HashSet<>();
     private long lackingNanos;
     private String lack = "";
     private long retryMillis = RETRY_MILLIS_MIN;
-    /** Whether a learner had sent all that there was. */
+    /** Is true if the learner had sent all that it had. */
     private boolean isCurrent;
     private volatile @Nullable LocalReader reader;
     private long joinNanos = System.nanoTime();
@@ -100,22 +100,23 @@ public final class LogFeed implements AutoCloseable {
         return instance == 0 ? start : instance + ":" + index;
     }
 
-    /** The log that is read; unknown before something came. */
+    /** Returns the log that is read; unknown until a learner has named it. */
     public LogId log() {
         return log;
     }
 
-    /** Whether a learner lacks what follows, and no other has given it yet. */
+    /** Returns whether a learner lacks what follows, and no other learner has given it yet. */
     public boolean isLacking() {
         return !lacking.isEmpty();
     }
 
     /**
-     * Gives what has come, as far as it came together.
+     * Gives the consumer the values that came together next.
      *
-     * @param nanos how long to wait for something
-     * @return whether there was something
-     * @throws Failure.LogGone if no learner has what follows, of those that answer within a minute
+     * @param nanos how long to wait for them
+     * @return whether the consumer was given anything
+     * @throws Failure.LogGone if no learner that answers within a minute has what follows
+     * @throws Failure if a learner refuses to be read
      */
     public boolean read(long nanos, Consumer consumer) throws InterruptedException {
         LocalReader near = local == null ? null : joined(local);
@@ -146,7 +147,7 @@ public final class LogFeed implements AutoCloseable {
         return false;
     }
 
-    /** Returns where to read in this process; null while that is not possible. */
+    /** Returns the reader of the local log; null while the local log does not have what follows. */
     private @Nullable LocalReader joined(LocalLog from) {
         LocalReader joined = reader;
         if (joined == null) {
@@ -242,7 +243,7 @@ public final class LogFeed implements AutoCloseable {
         }
     }
 
-    /** Goes on to the next learner, unless none can help. */
+    /** Goes on to the next learner, or throws if no learner can help. */
     private void ended(Disconnection end, Consumer consumer) {
         consumer.disconnected(end);
         switch (end.code()) {
@@ -270,7 +271,7 @@ public final class LogFeed implements AutoCloseable {
         if (frame.get() != VALUES) {
             return false;
         }
-        // The learner took the position as one of its log, which may have another name since it continues a former one.
+        // The learner has accepted the position. Its log may have another id, if that log continues the former one.
         LogId named = new LogId(frame.getLong());
         log = named.isKnown() ? named : log;
         while (frame.hasRemaining()) {
@@ -304,7 +305,7 @@ public final class LogFeed implements AutoCloseable {
         }
     }
 
-    /** Ends a {@link #read} that waits, soon; may be called by any thread. */
+    /** Makes a waiting {@link #read} return soon. Any thread may call it. */
     @Override
     public void close() {
         closed = true;

@@ -24,7 +24,7 @@ public final class ReadPointQuestions {
 
     private final Client client;
     private final EventLoop loop;
-    /** By the number of the question; only the loop's thread uses it. */
+    /** Holds the callers by the number of their question. Only the loop's thread uses it. */
     private final Map<Long, List<CompletableFuture<ReadPoint>>> waiting = new HashMap<>();
     private final CallBatcher<ReadPoint> shared = new CallBatcher<>(this::ask, () -> {});
 
@@ -34,8 +34,8 @@ public final class ReadPointQuestions {
     }
 
     /**
-     * Returns an instance that is not before any that was delivered anywhere before the call; completed on the loop's thread, which must not
-     * wait. Or a {@link Failure} if too few acceptors answer.
+     * Returns an instance that is not before any instance that was delivered anywhere before the call. The future is completed on the loop's
+     * thread, which must not wait. It fails with a {@link Failure} if too few acceptors answer.
      */
     public CompletableFuture<ReadPoint> ask() {
         return ask(1);
@@ -67,7 +67,7 @@ public final class ReadPointQuestions {
                 : failure);
     }
 
-    /** Takes what the client node hands out, on the loop's thread. */
+    /** Takes an output of the client node, on the loop's thread. */
     void accept(Output output) {
         if (output instanceof ReadPoint point) {
             List<CompletableFuture<ReadPoint>> served = waiting.remove(point.question());

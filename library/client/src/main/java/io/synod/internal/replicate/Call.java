@@ -3,14 +3,14 @@ package io.synod.internal.replicate;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A command that was called here, until its outcome is known. */
+/** A command that was called in this process, and its future result. */
 final class Call extends CompletableFuture<CallResult> {
 
     private final AtomicBoolean taken = new AtomicBoolean();
     private Runnable ended = () -> {};
     private volatile long instance = Long.MAX_VALUE;
 
-    /** Returns true once: to who submits the command, or to who gave up before. */
+    /** Returns true only once: to the thread that submits the command, or to a caller that gave up before that. */
     boolean take() {
         return taken.compareAndSet(false, true);
     }
@@ -20,12 +20,12 @@ final class Call extends CompletableFuture<CallResult> {
         instance = where;
     }
 
-    /** Whether the command is known to be part of a state at an instance. */
+    /** Returns whether the command is known to be part of the state at an instance. */
     boolean isWithin(long state) {
         return instance <= state;
     }
 
-    /** Has something run when those were woken who wait for the outcome; to be said before anybody can complete it. */
+    /** Sets an action that runs after the waiting callers were woken. It must be set before anybody can complete the call. */
     void whenEnded(Runnable action) {
         ended = action;
     }

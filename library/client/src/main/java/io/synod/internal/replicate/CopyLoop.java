@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings one copy up to date, on a thread of its own: from the newest snapshot, by the commands of the log after it. Now and then it gives
- * learners a snapshot. While that thread waits at the end of the log, the client's loop may apply commands in its place.
+ * Brings one copy up to date on a thread of its own. It restores the newest snapshot and runs the commands of the log after it. Now and then it
+ * gives learners a new snapshot. While the thread waits at the end of the log, the client's loop may run commands in its place.
  */
 final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
 
@@ -42,9 +42,11 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param local where the log is read at the present
+     * Makes a loop that is not started.
+     *
+     * @param local the log that is read once the copy has caught up
      * @param caller the number that this process's calls have in the log
-     * @param calls those that wait for their outcome, by their number
+     * @param calls the calls that wait for their result, by their numbers
      */
     CopyLoop(String name, ObjectCopy<?> copy, Learners learners, LocalLog local, long caller,
             ConcurrentHashMap<Long, Call> calls) {
@@ -68,17 +70,17 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
         return progress;
     }
 
-    /** Held by queries, and against them by commands. */
+    /** Returns the lock of the copy. Queries hold its read lock, and commands hold its write lock. */
     ReentrantReadWriteLock lock() {
         return lock;
     }
 
-    /** Whether this thread is the one that brings the copy up to date now. */
+    /** Returns whether the calling thread brings the copy up to date now. */
     boolean isThisThread() {
         return Thread.currentThread() == thread || lock.isWriteLockedByCurrentThread();
     }
 
-    /** Why this copy has stopped, in one line; null while it has not. */
+    /** Returns why this copy has stopped, in one line; null while it runs. */
     @Nullable
     String whyStopped() {
         RuntimeException why = failure;
@@ -102,7 +104,7 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
                         open.read(WAIT_NANOS, this);
                     }
                 } catch (Failure.LogGone e) {
-                    // Too far behind: a newer snapshot has what is gone.
+                    // The copy is too far behind, but a newer snapshot may have what is gone.
                     if (!hasNewerSnapshot()) {
                         throw e;
                     }
@@ -133,12 +135,12 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
                 _ -> true);
     }
 
-    /** What becomes of a command that ran, but not here. */
+    /** Returns the failure of a call whose command ran at other copies, but came to this copy within a snapshot. */
     static Failure.OutcomeUnknown missed() {
         return new Failure.OutcomeUnknown("this copy was too far behind to see the command's outcome");
     }
 
-    /** The instance of the snapshot that this copy began with; 0 for none. */
+    /** Returns the instance of the snapshot that this copy restored last; 0 for none. */
     long restored() {
         return restored;
     }
@@ -158,12 +160,12 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
             try {
                 SnapshotStore.Snapshot newest = snapshots.newest();
                 if (feed != null && (newest == null || newest.instance() <= progress.applied())) {
-                    // Commands have run here: with anything older they would run again.
+                    // Commands have run here, and after an older snapshot they would run again.
                     throw new IOException("the learner that has the newest snapshot does not answer");
                 }
                 if (newest == null) {
                     schedule.requireFirst();
-                    // Not the earliest, which is later at a learner that has dropped the beginning.
+                    // "earliest" would skip commands at a learner that has dropped the beginning of the log.
                     return LogFeed.at(learners, local, "1");
                 }
                 restore(newest);

@@ -6,7 +6,7 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** How far a copy is, for those who wait until it is far enough. Thread-safe. */
+/** Tracks how far a copy has applied the log, and wakes the queries that wait for it. Thread-safe. */
 final class CopyProgress {
 
     private record Waiting(long instance, CompletableFuture<Long> reached) {}
@@ -16,17 +16,17 @@ final class CopyProgress {
     private volatile LogId log = LogId.UNKNOWN;
     private @Nullable RuntimeException failure;
 
-    /** The last instance of which every command was applied; 0 for none. */
+    /** Returns the last instance of which every command was applied; 0 for none. */
     long applied() {
         return applied;
     }
 
-    /** The log of which the copy's state is a part, as a learner has confirmed; unknown before anything was applied. */
+    /** Returns the log that the copy's state belongs to, as a learner has confirmed it; unknown before anything was applied. */
     LogId log() {
         return log;
     }
 
-    /** Everything up to an instance of a log was applied. A log that continues the former one may begin with what was. */
+    /** Says that a log was applied up to an instance. A log that continues the former one may name an instance that was applied already. */
     void reach(LogId of, long instance) {
         if (!of.equals(log)) {
             log = of;
@@ -42,7 +42,7 @@ final class CopyProgress {
         }
     }
 
-    /** Is completed, with an instance up to which the copy is, when it has got so far. */
+    /** Returns a future that is completed when the copy has reached the instance. Its value is the instance that the copy has then. */
     CompletableFuture<Long> reached(long instance) {
         CompletableFuture<Long> reached = new CompletableFuture<>();
         synchronized (this) {
@@ -59,7 +59,7 @@ final class CopyProgress {
         return reached;
     }
 
-    /** The copy goes no further. */
+    /** Says that the copy has stopped, and fails all who wait for it. */
     synchronized void fail(RuntimeException why) {
         failure = why;
         waiting.forEach(one -> one.reached().completeExceptionally(why));

@@ -3,7 +3,7 @@ package io.synod.internal.replicate;
 import java.lang.reflect.Array;
 import org.jspecify.annotations.Nullable;
 
-/** What a method returns that does nothing. */
+/** Gives the result of a method that was recorded instead of run: zero, false or null. */
 final class Defaults {
 
     private Defaults() {}

@@ -8,12 +8,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the log holds a command: a mark, the machine's name, who called, and the command. Other values, and those of other machines, are passed
- * over.
+ * Writes and reads the value that holds a command in the log: a mark, the object's name, the caller, and the command. Reading passes over other
+ * values, and over the commands of other objects.
  */
 public final class MachineEntry {
 
-    /** Drawn at random once, so that no value of an application begins with it; the last byte is the version of what follows. */
+    /** The mark was drawn at random, so that no value of an application begins with it. Its last byte is the version of what follows. */
     private static final byte[] MARK = {(byte) 0xB3, 0x1E, (byte) 0x97, 0x5C, 0x08, (byte) 0xE4, 0x62, 1};
 
     private final byte[] head;
@@ -28,7 +28,7 @@ public final class MachineEntry {
         System.arraycopy(text, 0, head, MARK.length + 1, text.length);
     }
 
-    /** Whether a value is the command of a replicated object, of whichever name. */
+    /** Returns whether a value is the command of any replicated object. */
     public static boolean isCommand(ByteBuffer value) {
         return startsWith(value, MARK);
     }
@@ -50,7 +50,7 @@ public final class MachineEntry {
         return out.toByteArray();
     }
 
-    /** Returns what follows the name; null if the value is no command of this machine. */
+    /** Returns a reader of what follows the name; null if the value is no command of this object. */
     @Nullable
     StateReader read(ByteBuffer value) {
         if (!startsWith(value, head)) {

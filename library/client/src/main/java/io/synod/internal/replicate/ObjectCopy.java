@@ -74,7 +74,7 @@ public final class ObjectCopy<T> {
         return operation;
     }
 
-    /** What becomes of a call on a {@link #proxy}. */
+    /** Handles the calls on a {@link #proxy}. */
     @FunctionalInterface
     public interface CallHandler {
         @Nullable
@@ -113,7 +113,7 @@ public final class ObjectCopy<T> {
     }
 
     /**
-     * Returns a call as bytes, which the log keeps of a command.
+     * Returns a call as bytes. The log keeps these bytes of a command.
      *
      * @throws IllegalArgumentException if an argument cannot be stored
      */
@@ -126,7 +126,7 @@ public final class ObjectCopy<T> {
         return out.toByteArray();
     }
 
-    /** Whether a call is a command, and no query. */
+    /** Returns whether a call is a command rather than a query. */
     public boolean isCommand(byte[] call) {
         return called(new StateReader(call)).isCommand();
     }
@@ -169,7 +169,7 @@ public final class ObjectCopy<T> {
         return called;
     }
 
-    /** Runs a query, without a detour by bytes. */
+    /** Runs a query without encoding its arguments. */
     public CallResult query(Method method, @Nullable Object... arguments) {
         return operation(method).run(object, arguments);
     }

@@ -79,12 +79,12 @@ public final class Operation {
         return name;
     }
 
-    /** Changes with the types of the parameters, and with the parts of the application's own types. */
+    /** Returns a checksum that changes with the types of the parameters, and with the parts of the application's own types. */
     int signature() {
         return signature;
     }
 
-    /** Whether a signature in the log is this one's, in any format. */
+    /** Returns whether a signature in the log is that of this operation, in any format. */
     boolean has(int stored) {
         return stored == signature || stored == formerSignature;
     }
@@ -110,13 +110,13 @@ public final class Operation {
         return arguments;
     }
 
-    /** As one would write the call. */
+    /** Returns the call as one would write it. */
     String describe(@Nullable Object[] arguments) {
         String text = Arrays.deepToString(arguments);
         return method.getName() + "(" + text.substring(1, text.length() - 1) + ")";
     }
 
-    /** Equal outcomes have equal bytes: the value, or the exception's class and message. */
+    /** Returns bytes that are equal for equal results. They hold the value, or the exception's class and message. */
     byte[] canonical(CallResult outcome) {
         StateWriter out = StateWriter.canonical();
         Exception failure = outcome.failure();
@@ -128,7 +128,7 @@ public final class Operation {
         return out.toByteArray();
     }
 
-    /** Runs the method. What it returns belongs to the caller: a copy, unless nobody can change it. What it throws is its outcome. */
+    /** Runs the method. The caller gets a copy of the returned value, unless that value is immutable. An exception of the method is its result. */
     CallResult run(Object object, @Nullable Object[] arguments) {
         try {
             Object value = method.invoke(object, arguments);

@@ -8,13 +8,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Lets a linearizable query wait until its copy has all that was delivered before it. After a recovery the copy may have
- * applied instances of the former log that the new one has not taken over, so an instance alone says nothing: the copy
- * must be of the log that acceptors answer for. Thread-safe.
+ * Makes a linearizable query wait until its copy has everything that was delivered before the query. After a recovery the copy may have applied
+ * instances of the former log that the new log has not taken over. So an instance alone is not enough: the copy must also be of the log that
+ * acceptors answer for. Thread-safe.
  */
 final class ReadBarrier {
 
-    /** How long the copy may take to follow into another log. */
+    /** The copy may take so long to follow into another log. */
     static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private static final long AGAIN_MILLIS = 50;
@@ -30,7 +30,7 @@ final class ReadBarrier {
         this.patienceNanos = patience.toNanos();
     }
 
-    /** Is completed, with an instance up to which the copy is, when it may answer; or with a {@link Failure}. */
+    /** Returns a future that is completed with the copy's instance when the copy may answer, or fails with a {@link Failure}. */
     CompletableFuture<Long> pass() {
         return pass(System.nanoTime() + patienceNanos);
     }

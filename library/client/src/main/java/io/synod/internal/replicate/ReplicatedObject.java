@@ -45,7 +45,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     private final ConcurrentHashMap<Long, Call> calls = new ConcurrentHashMap<>();
     private final CopyLoop loop;
     private final CallBatcher<Long> turns;
-    /** Of the thread that begins a turn. */
+    /** Collects the commands of a turn. Only the thread that begins the turn uses it. */
     private ValueGroup turn = new ValueGroup();
     private volatile @Nullable Call lastWithNext;
 
@@ -101,7 +101,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
                 calls.put(number, waiting);
                 appender.hold(entry, outcome -> decided(number, waiting, outcome));
                 lastWithNext = waiting;
-                // It goes with the next turn at the latest, and counts as one of its calls.
+                // The command goes with the next turn at the latest, and counts as one of that turn's calls.
                 turns.callSoon(ended -> {
                     var _ = waiting.whenComplete((_, _) -> ended.run());
                 });
@@ -122,7 +122,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
 
     private void submitInTurn(long number, byte[] entry, Call waiting, Runnable ended) {
         if (!waiting.take()) {
-            // Its caller was interrupted.
+            // The caller was interrupted.
             appender.giveRoom(entry);
             ended.run();
             return;
@@ -151,7 +151,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         }
     }
 
-    /** One that came while the copy stopped would wait for ever. */
+    /** Fails a call that came while the copy stopped, because that call would otherwise wait for ever. */
     private void requireOutcome(long number, Call waiting) {
         String stopped = loop.whyStopped();
         if (stopped != null && !waiting.isDone()) {
@@ -215,12 +215,12 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         }
     }
 
-    /** The last instance of the log whose commands have all run at this copy; 0 for none. */
+    /** Returns the last instance of the log whose commands have all run at this copy; 0 for none. */
     public long applied() {
         return loop.progress().applied();
     }
 
-    /** Lets this copy go; the others live on. Waits up to a second for commands of {@link Sending#WITH_NEXT}. */
+    /** Stops this copy, and no other. It first waits up to a second for commands of {@link Sending#WITH_NEXT}. */
     @Override
     public void close() {
         Call last = lastWithNext;

@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Decides when a copy gives learners a snapshot: after so many instances or bytes of the log, and each day in which there was any, since learners
- * drop what is old. Unless another copy has done it in the meantime. One thread uses it.
+ * Decides when a copy gives learners a snapshot. A snapshot is due after a number of instances or bytes of the log. It is also due each day in
+ * which the log grew, because learners drop old values. No snapshot is due if another copy has stored one meanwhile. One thread uses the schedule.
  */
 final class SnapshotSchedule {
 
@@ -26,31 +26,31 @@ final class SnapshotSchedule {
     private static final long TRY_MILLIS = 500;
 
     private enum State {
-        /** None is due. */
+        /** No snapshot is due. */
         IDLE,
-        /** One seems due: whether another copy has a newer one is asked, or one is being sent. */
+        /** Learners are being asked whether another copy has stored a newer snapshot, or a snapshot is being sent. */
         BUSY,
-        /** One is due at the next instance's end. */
+        /** A snapshot is due at the end of the next instance. */
         DUE
     }
 
     private final String name;
     private final SnapshotStore store;
     private final LongSupplier nanoTime;
-    /** Copies that began together are due one after the other. */
+    /** This factor stretches the intervals, so that copies that began together are due one after the other. */
     private final double share = 1 + ThreadLocalRandom.current().nextDouble() / 2;
     private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
-    /** That of the newest snapshot. */
+    /** The newest snapshot is at this instance. */
     private volatile long instance;
-    /** When learners are asked at the latest. */
+    /** Learners are asked for their newest snapshot at this time at the latest. */
     private volatile long lookNanos;
-    /** Nothing is done before, since the last snapshot could not be stored. */
+    /** Nothing is done before this time, because the last snapshot could not be stored. */
     private volatile long pausedUntilNanos;
     private volatile long pauseNanos = RETRY_NANOS;
     private long completedNanos;
-    /** Whether the next look was put off. */
+    /** Is true if the next question to learners was put off. */
     private boolean isPutOff;
-    /** The snapshot after which bytes were counted, and how many. */
+    /** The bytes of the log are counted from the snapshot at this instance on. */
     private long countedFrom;
     private long bytes;
 
@@ -61,7 +61,7 @@ final class SnapshotSchedule {
         this.nanoTime = nanoTime;
         pausedUntilNanos = nanoTime.getAsLong();
         completedNanos = pausedUntilNanos;
-        // A process may end soon, and the next one too.
+        // The first question is due at once, because a series of short processes would otherwise never store a snapshot.
         lookNanos = pausedUntilNanos;
     }
 
@@ -69,12 +69,12 @@ final class SnapshotSchedule {
         lookNanos = nanoTime.getAsLong() + (long) (share * LOOK_NANOS);
     }
 
-    /** The copy has the state of a stored snapshot. */
+    /** Says that the copy has restored the snapshot at this instance. */
     void restored(long at) {
         instance = at;
     }
 
-    /** There has never been a snapshot: the first is due at once, so that it is known that the machine exists. */
+    /** Says that there has never been a snapshot. The first is due at once, so that learners know that the object exists. */
     void requireFirst() {
         state.set(State.DUE);
     }
@@ -84,7 +84,7 @@ final class SnapshotSchedule {
     }
 
     /**
-     * An instance is complete.
+     * Says that the copy has applied an instance, and takes a snapshot if one is due.
      *
      * @param current writes the state as it is
      */
@@ -108,7 +108,7 @@ final class SnapshotSchedule {
     private boolean maybeDue(long last) {
         long now = nanoTime.getAsLong();
         if (now - completedNanos > QUIET_NANOS && now - lookNanos >= 0 && !isPutOff) {
-            // All copies see the end of a silence at once.
+            // All copies see the end of a silence at once, so each waits a random time.
             lookNanos = now + ThreadLocalRandom.current().nextLong(QUIET_NANOS);
             isPutOff = true;
         }
@@ -121,7 +121,7 @@ final class SnapshotSchedule {
         lookLater();
         SnapshotStore.Newest newest = store.askNewest();
         if (newest == null) {
-            // Learners without a disk keep none.
+            // Learners without a disk keep no snapshots.
             instance = last;
             return State.IDLE;
         }

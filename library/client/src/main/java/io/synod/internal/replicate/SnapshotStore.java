@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The snapshots of one machine, which learners keep as checkpoints under its name. */
+/** Stores and loads the snapshots of one replicated object. Learners keep them as checkpoints under the object's name. */
 final class SnapshotStore {
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
@@ -32,21 +32,21 @@ final class SnapshotStore {
     private static final Pattern FIRST = Pattern.compile("\"firstInstance\"\\s*:\\s*(\\d{1,18})");
 
     /**
-     * A state of the machine.
+     * A state of the object.
      *
-     * @param log the log
-     * @param instance everything up to this instance is in it
+     * @param log the log that the state belongs to
+     * @param instance the state holds every command up to this instance
      */
     record Snapshot(LogId log, long instance, byte[] state) {
 
-        /** Whether an operator stored it to say that the machine had no commands before. */
+        /** Returns whether an operator stored this snapshot to say that the object had no commands before. */
         boolean isOfNewObject() {
             return state.length <= NEW_OBJECT.length() + "\r\n".length()
                     && new String(state, StandardCharsets.UTF_8).strip().equals(NEW_OBJECT);
         }
     }
 
-    /** What a learner says of the newest snapshot. */
+    /** A learner's answer to the question for the newest snapshot. */
     private sealed interface Answer {
         record Has(PeerAddress learner, long instance, Duration age) implements Answer {}
 
@@ -75,10 +75,10 @@ final class SnapshotStore {
     }
 
     /**
-     * Returns the newest snapshot that any learner has; null if there is none, and the log alone makes the state.
+     * Returns the newest snapshot that any learner has; null if there is no snapshot, and the log alone makes the state.
      *
-     * @throws IOException if a learner that may have one does not answer
-     * @throws Failure.LogGone if there is none, and the log does not begin at its beginning any more
+     * @throws IOException if a learner that may have a snapshot does not answer
+     * @throws Failure.LogGone if there is no snapshot, and the beginning of the log is gone
      */
     @Nullable
     Snapshot newest() throws IOException, InterruptedException {
@@ -118,10 +118,10 @@ final class SnapshotStore {
     }
 
     /**
-     * The newest snapshot that learners tell of.
+     * The newest snapshot that learners have.
      *
-     * @param instance its instance; 0 if there is none
-     * @param age for how long they have had it
+     * @param instance its instance; 0 if there is no snapshot
+     * @param age how long the learner has had it
      */
     record Newest(long instance, Duration age) {}
 
@@ -179,7 +179,7 @@ final class SnapshotStore {
         return new Snapshot(new LogId(Long.parseUnsignedLong(log, 16)), best.instance(), answer.body());
     }
 
-    /** Whether a learner still has the log from its first instance on. */
+    /** Returns whether a learner still has the log from its first instance on. */
     private boolean isLogWhole() throws InterruptedException {
         for (PeerAddress learner : learners.addresses()) {
             try {
@@ -189,13 +189,13 @@ final class SnapshotStore {
                     return true;
                 }
             } catch (IOException _) {
-                // Another one may have it.
+                // Another learner may have the whole log.
             }
         }
         return false;
     }
 
-    /** Gives a snapshot to learners, two where there are two; returns how many keep it. */
+    /** Gives a snapshot to two learners, or to the only one; returns how many keep it. */
     int store(Snapshot snapshot) throws InterruptedException {
         int kept = 0;
         for (int i = 0; i < learners.count() && kept < COPIES; i++) {
@@ -207,7 +207,7 @@ final class SnapshotStore {
                         learners.calls().client().send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
                 kept += status == 200 || status == 201 ? 1 : 0;
             } catch (IOException _) {
-                // The next learner may take it, and the next snapshot comes before the log after the last one goes.
+                // The next learner may take the snapshot. If none does, the schedule tries again later.
             }
         }
         return kept;

@@ -3,7 +3,7 @@ package io.synod.internal.state;
 import java.lang.reflect.Array;
 import org.jspecify.annotations.Nullable;
 
-/** Arrays of anything but bytes. */
+/** Writes and reads arrays of anything but bytes. */
 final class ArrayCodec extends StateCodec {
 
     private final Class<?> element;

@@ -27,7 +27,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArraySet;
 import org.jspecify.annotations.Nullable;
 
-/** Collections and maps. One that is there already is filled again, so that it keeps its kind and its comparator. */
+/** Writes and reads collections and maps. An existing container is filled again, so that it keeps its class and its comparator. */
 final class ContainerCodec extends StateCodec {
 
     private static final int ORDERED = 1;
@@ -44,7 +44,7 @@ final class ContainerCodec extends StateCodec {
             Map.entry(SequencedMap.class, LinkedHashMap.class));
 
     private final Class<?> type;
-    /** Of keys and values, or of elements alone. */
+    /** Holds the codecs of keys and values, or the one codec of the elements. */
     private final List<StateCodec> codecs;
 
     ContainerCodec(Class<?> type, List<StateCodec> codecs) {
@@ -145,7 +145,7 @@ final class ContainerCodec extends StateCodec {
         if (sorting == Sorting.OWN
                 && (type.isAssignableFrom(LinkedHashMap.class) || type.isAssignableFrom(LinkedHashSet.class))) {
             Object plain = fill(codecs.size() == 2 ? new LinkedHashMap<>() : new LinkedHashSet<>(), elements);
-            // A result does without the comparator, which may read the state.
+            // A copied result does not get the comparator, because a comparator may read the state.
             Object kept = own == null ? StoredOrder.of(plain) : plain;
             if (type.isInstance(kept)) {
                 return kept;

@@ -2,7 +2,7 @@ package io.synod.internal.state;
 
 import org.jspecify.annotations.Nullable;
 
-/** Constants of an enum, by their names. */
+/** Writes and reads the constants of an enum by their names. */
 final class EnumCodec extends StateCodec {
 
     private final Class<?> type;

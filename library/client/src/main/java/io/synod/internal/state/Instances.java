@@ -5,10 +5,10 @@ import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Makes objects that are to take what was stored. */
+/** Makes the objects into which stored fields are read. */
 final class Instances {
 
-    /** Of the classes whose objects can be made without a constructor of their own, as serialization does it. */
+    /** Holds, for each class that allows it, a way to make an object without running its constructor, as serialization does. */
     private static final ClassValue<Optional<Constructor<?>>> BARE = new ClassValue<>() {
         @Override
         protected Optional<Constructor<?>> computeValue(Class<?> type) {
@@ -25,7 +25,7 @@ final class Instances {
                 || (type.getSuperclass() != null && hasTransientField(type.getSuperclass()));
     }
 
-    /** By name, since a runtime may lack the module jdk.unsupported. */
+    /** Looks the factory up by its name, because a runtime may lack the module jdk.unsupported. */
     private static Optional<Constructor<?>> bareConstructor(Class<?> type) {
         try {
             Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
@@ -38,7 +38,7 @@ final class Instances {
         }
     }
 
-    /** As {@link #make}, for one who sets all fields that are not transient: then only transient ones need a constructor. */
+    /** Makes an object for a caller that sets all fields but the transient ones. So only a class with transient fields needs a constructor. */
     static Object makeToBeFilled(Class<?> type) {
         Optional<Constructor<?>> bare = BARE.get(type);
         try {
@@ -48,7 +48,7 @@ final class Instances {
         }
     }
 
-    /** By the constructor without arguments. */
+    /** Makes an object by its constructor without arguments. */
     static Object make(Class<?> type) {
         try {
             Constructor<?> constructor = type.getDeclaredConstructor();

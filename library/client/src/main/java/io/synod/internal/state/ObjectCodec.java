@@ -7,15 +7,15 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Objects of the application's own classes, by their fields. Two references to one object become two objects. */
+/** Writes and reads objects of the application's own classes by their fields. Two references to one object become two objects. */
 final class ObjectCodec extends StateCodec {
 
-    /** Stands in a description before each constant. */
+    /** This word stands before each constant in a description. */
     static final String FINAL = "final ";
 
     private final Class<?> type;
     private final List<StateField> fields = new ArrayList<>();
-    /** Final fields of immutable types, which format 1 leaves out. */
+    /** Constants are the final fields of immutable types. Format 1 leaves them out. */
     private final List<StateField> constants = new ArrayList<>();
     private int layout;
     private boolean asked;
@@ -42,7 +42,7 @@ final class ObjectCodec extends StateCodec {
         write(value, out, false);
     }
 
-    /** @param isFixed whether each process makes the object itself, for good: then its constants are no part of the state */
+    /** @param isFixed whether each process makes the object itself and never replaces it. Its constants are no part of the state then */
     void write(@Nullable Object value, StateWriter out, boolean isFixed) {
         if (value == null) {
             out.writeByte(0);
@@ -73,7 +73,7 @@ final class ObjectCodec extends StateCodec {
         return value;
     }
 
-    /** Returns an object with the constants that were stored. Those of one that exists stay as they are: it may be shared. */
+    /** Returns an object with the stored constants. The constants of an existing object are not changed, because that object may be shared. */
     private Object readConstants(StateReader in, @Nullable Object existing) {
         @Nullable Object[] read = new Object[constants.size()];
         boolean same = true;

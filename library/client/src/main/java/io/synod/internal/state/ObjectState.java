@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The state of one object that lives on: its fields by name, so that a later version of its class may have more. What the class adds keeps
- * its first value; what it lost, or has with another type, is refused. Not for several threads.
+ * Writes and restores the state of a replicated object. Fields are stored by name, so that a later version of the class may have more. A field that
+ * the class adds keeps its initial value. A stored field that the class lacks, or has with another type, is refused. Not thread-safe.
  */
 public final class ObjectState {
 
     private final Object object;
     private final Map<String, StateField> fields = new LinkedHashMap<>();
-    /** Of the fields, in each format. */
+    /** Holds the description of each field in each format. */
     private final Set<String> descriptions = new HashSet<>();
 
     /** @throws IllegalArgumentException if a field cannot be stored */

@@ -3,7 +3,7 @@ package io.synod.internal.state;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A value that may be there. */
+/** Writes and reads an {@code Optional}. */
 final class OptionalCodec extends StateCodec {
 
     private final StateCodec codec;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Records, by their components. */
+/** Writes and reads records by their components. */
 final class RecordCodec extends StateCodec {
 
     private final Class<?> type;
@@ -90,7 +90,7 @@ final class RecordCodec extends StateCodec {
         }
     }
 
-    /** Whether all components are; one of the record's own type does not change the answer. */
+    /** A record is immutable if all of its components are. A component of the record's own type does not change the answer. */
     @Override
     public synchronized boolean isImmutable() {
         if (asked) {

@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Values without parts: numbers, texts, times, and arrays of bytes. */
+/** Writes and reads values without parts: numbers, texts, times, and arrays of bytes. */
 final class ScalarCodec extends StateCodec {
 
     private static final Map<Class<?>, ScalarCodec> ALL = new HashMap<>();
@@ -87,7 +87,7 @@ final class ScalarCodec extends StateCodec {
         }
     }
 
-    /** Returns the codec of a type; null if it is none of these. */
+    /** Returns the codec of a type; null if the type is no scalar. */
     static @Nullable ScalarCodec of(Class<?> type) {
         return ALL.get(type);
     }

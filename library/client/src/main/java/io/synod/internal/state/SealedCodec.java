@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Values of a sealed type, by the simple name of what each is. */
+/** Writes and reads values of a sealed type, each with the simple name of its class. */
 final class SealedCodec extends StateCodec {
 
-    /** Behind the name of a kind that a reader of format 1 would misread, which then stops. */
+    /** This mark follows the name of a class that a reader of format 1 would misread, so that such a reader stops instead. */
     private static final String WITH_FINALS = "+";
 
     private final Class<?> type;

@@ -52,7 +52,7 @@ record Shape(Class<?> type, List<Shape> arguments) {
         };
     }
 
-    /** What the variables of the class stand for. */
+    /** Returns what the type variables of the class stand for. */
     Map<TypeVariable<?>, Shape> variables() {
         TypeVariable<?>[] names = type.getTypeParameters();
         Map<TypeVariable<?>, Shape> bound = new HashMap<>();
@@ -62,7 +62,7 @@ record Shape(Class<?> type, List<Shape> arguments) {
         return bound;
     }
 
-    /** Returns the hash of a layout that has one more part, of this type; the same in every process. */
+    /** Returns the hash of a layout that has one more part of this type. The hash is the same in every process. */
     int addTo(int layout, String name) {
         int sum = (layout + " " + type.getSimpleName() + " " + name).hashCode();
         for (Shape argument : arguments) {
@@ -71,7 +71,7 @@ record Shape(Class<?> type, List<Shape> arguments) {
         return sum;
     }
 
-    /** The type argument, which must be there. */
+    /** Returns a type argument, or throws if the type is raw. */
     Shape argument(int index) {
         if (index >= arguments.size()) {
             throw new IllegalArgumentException("a " + type.getSimpleName() + " needs its type arguments, such as "

@@ -14,13 +14,13 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.PriorityBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
-/** How a container sorts, as bits beside the one that says whether it has an order at all. */
+/** Encodes how a container sorts. Its bits stand beside the bit that says whether the container has an order at all. */
 final class Sorting {
 
     static final int NONE = 0;
     static final int NATURAL = 2;
     static final int REVERSE = 4;
-    /** By a comparator of the application, which cannot be stored. */
+    /** The container sorts by a comparator of the application, which cannot be stored. */
     static final int OWN = 8;
     static final int HEAP = 16;
     static final int IGNORING_CASE = 32;

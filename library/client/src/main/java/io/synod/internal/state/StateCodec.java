@@ -21,10 +21,10 @@ public abstract class StateCodec {
      */
     public abstract @Nullable Object read(StateReader in, @Nullable Object existing);
 
-    /** Whether nobody can change a value of this type, so that it may be handed on instead of a copy. */
+    /** Returns whether values of this type are immutable, so that they may be handed on without a copy. */
     public abstract boolean isImmutable();
 
-    /** The type as one would write it, with the parts of those that the application made: a change of them is a change of this text. */
+    /** Returns the type as one would write it, with the parts of the application's own types. The text changes whenever those parts change. */
     public abstract String description();
 
     /** Returns the value, or a copy of one that somebody could change. */

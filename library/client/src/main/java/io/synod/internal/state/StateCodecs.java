@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the codec of a type. Not for several threads; the codecs are. */
+/** Finds the codec of a type. This class is not thread-safe, but the codecs are. */
 public final class StateCodecs {
 
     private final Map<Shape, StateCodec> known = new HashMap<>();
     private boolean isOfFormat1;
 
-    /** Codecs that describe types as format 1 does, to recognize what was stored in it. The usual ones read both formats. */
+    /** Returns codecs that describe types as format 1 does, to recognize what was stored in that format. The usual codecs read both formats. */
     public static StateCodecs ofFormat1() {
         StateCodecs codecs = new StateCodecs();
         codecs.isOfFormat1 = true;

@@ -22,7 +22,7 @@ final class StateField {
         this.codec = codec;
     }
 
-    /** The fields of a class and those above it that may belong to the state, by their names. */
+    /** Returns the fields of a class and its superclasses that may belong to the state, sorted by name. */
     static List<Field> all(Class<?> type) {
         List<Field> all = new ArrayList<>();
         for (Class<?> part = type; part != null && part != Object.class; part = part.getSuperclass()) {
@@ -56,7 +56,7 @@ final class StateField {
         return field.getDeclaringClass().getSimpleName() + "." + field.getName();
     }
 
-    /** Whether it never changes once its object is made. */
+    /** Returns whether the field never changes once its object is made. */
     boolean isConstant() {
         return Modifier.isFinal(field.getModifiers()) && codec.isImmutable();
     }
@@ -107,7 +107,7 @@ final class StateField {
         }
     }
 
-    /** As one would write it. */
+    /** Returns the field as one would declare it. */
     @Override
     public String toString() {
         return codec + " " + field.getName();

@@ -36,9 +36,7 @@ public final class StateReader {
         this(bytes, 0, bytes.length);
     }
 
-    /**
-     * A reader that fills sets and maps without an order in one drawn from {@code order}, as they may have it in another process.
-     */
+    /** Returns a reader that fills unordered sets and maps in an order drawn from {@code order}, as another process may have them. */
     public static StateReader shuffling(byte[] bytes, Random order) {
         return new StateReader(bytes, 0, bytes.length, order);
     }
@@ -100,7 +98,7 @@ public final class StateReader {
         return readByte() != 0;
     }
 
-    /** Reads the byte before a record or an object that has this layout here; 0 if it is null. */
+    /** Reads the byte before a record or an object, which has this layout in this process; returns 0 if the value is null. */
     int readHead(int layout) {
         int head = readByte();
         layouts += (head & StateWriter.COUNTS_IN_LAYOUT) == 0 ? 0 : Integer.toUnsignedLong(layout);
@@ -129,14 +127,14 @@ public final class StateReader {
         return comparators == null ? null : comparators.poll();
     }
 
-    /** Brings elements without an order of their own into that of this reader. */
+    /** Shuffles elements that have no order of their own, if this reader shuffles. */
     void order(List<?> elements) {
         if (order != null) {
             Collections.shuffle(elements, order);
         }
     }
 
-    /** How many elements a hash table has held that are gone again, which changes its order too; 0 unless this reader shuffles. */
+    /** Returns how many removed elements a hash table is to have held, because they change its order too; 0 unless this reader shuffles. */
     int formerElements() {
         return order == null ? 0 : 1 << order.nextInt(FORMER_BITS);
     }

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 /** Writes into an array that grows. Not for several threads. */
 public final class StateWriter {
 
-    /** Bits of the byte before a record or an object. Format 1 has only the first, and takes any bit for it. */
+    /** These are the bits of the byte before a record or an object. Format 1 has only the first bit, and reads any bit as that one. */
     static final int PRESENT = 1;
     static final int COUNTS_IN_LAYOUT = 2;
     static final int WITH_FINALS = 4;
 
-    /** Deeper than this an object graph is taken for one that holds itself. */
+    /** An object graph that is deeper than this is taken for one that holds itself. */
     private static final int DEPTH_MAX = 500;
 
     private final boolean canonical;
@@ -34,7 +34,7 @@ public final class StateWriter {
         this.canonical = canonical;
     }
 
-    /** A writer that gives equal states the same bytes, whatever order a {@code HashMap} has; it takes longer. */
+    /** Returns a slower writer that gives equal states the same bytes, whatever order a {@code HashMap} has. */
     public static StateWriter canonical() {
         return new StateWriter(true);
     }
@@ -81,7 +81,7 @@ public final class StateWriter {
         length += value.length;
     }
 
-    /** Writes a text in UTF-8, which keeps lone surrogates apart from a question mark by refusing them. */
+    /** Writes a text in UTF-8. It refuses a lone surrogate, which would come back as a question mark. */
     public void writeText(String value) {
         byte[] encoded = value.getBytes(StandardCharsets.UTF_8);
         if (encoded.length > 0 && value.indexOf('?') < 0 && contains(encoded, (byte) '?')) {
@@ -99,7 +99,7 @@ public final class StateWriter {
         return false;
     }
 
-    /** Writes whether a value is there; returns it. */
+    /** Writes whether a value is not null, and returns that too. */
     boolean writePresence(@Nullable Object value) {
         writeByte(value == null ? 0 : 1);
         return value != null;
@@ -115,7 +115,7 @@ public final class StateWriter {
         layouts += canonical ? 0 : Integer.toUnsignedLong(layout);
     }
 
-    /** Ends a command or a snapshot, with what {@link StateReader#end} compares. A reader of format 1 does not get so far. */
+    /** Ends a command or a snapshot with the sum that {@link StateReader#end} compares. A reader of format 1 does not read so far. */
     public void end() {
         if (layouts != 0) {
             writeLong(layouts);
@@ -123,9 +123,10 @@ public final class StateWriter {
     }
 
     /**
-     * From now on containers say how they sort. Not for commands, whose arguments must arrive alike at copies that read format 1.
+     * Makes containers write how they sort from now on. Commands must not use it, because their arguments must arrive alike at copies that read
+     * format 1.
      *
-     * @return takes the application's own comparators, in their order
+     * @return the queue that takes the application's own comparators, in their order
      */
     Queue<Comparator<?>> keepSorting() {
         comparators = new ArrayDeque<>();
@@ -139,7 +140,7 @@ public final class StateWriter {
         }
         int sorting = Sorting.of(container);
         if ((sorting & Sorting.OWN) != 0) {
-            // One that is not known is never used: its container is declared as one that does not sort.
+            // A comparator that is not known is never used, because its container is declared as one that does not sort.
             Comparator<?> own = Sorting.comparator(container);
             comparators.add(own == null ? Comparator.naturalOrder() : own);
         }
