@@ -255,7 +255,7 @@ public final class SynodCluster implements AutoCloseable {
     /** Returns all values that a learner has delivered and kept, in order, each as {@code instance:index value}. */
     public List<String> delivered(String learner) {
         List<String> lines = new ArrayList<>();
-        String from = "1";
+        String from = "earliest";
         while (true) {
             JsonNode page = JSON.readTree(get(learner, "/api/values?limit=10000&from=" + from).body());
             if (page.path("values").isEmpty()) {

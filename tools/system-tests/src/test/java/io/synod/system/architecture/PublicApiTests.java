@@ -1,5 +1,6 @@
 package io.synod.system.architecture;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +44,27 @@ class PublicApiTests {
         assertThat(lines)
                 .as("a line that is gone or changed breaks applications; CONTRIBUTING.md says how to list what is new")
                 .isEqualTo(Files.readAllLines(LIST));
+    }
+
+    @Test
+    void itMentionsNoTypeOfSynodThatIsNoApi() throws IOException {
+        Pattern type = Pattern.compile("(io\\.synod(?:\\.[a-z]+)*)\\.[A-Z]");
+        assertThat(type.matcher(Files.readString(LIST)).results().map(found -> found.group(1)).distinct())
+                .containsExactlyInAnyOrderElementsOf(PACKAGES);
+    }
+
+    @Test
+    void onlyTheApiItselfUsesTheLibrarysMachinery() {
+        noClasses().that().resideInAnyPackage("io.synod.lock", "io.synod.spring", "io.synod.testing")
+                .should().dependOnClassesThat().resideInAPackage("io.synod.internal..")
+                .check(new ClassFileImporter().importPackages("io.synod.lock", "io.synod.spring", "io.synod.testing"));
+    }
+
+    /** The pattern of {@link PackagesTests} sees only the packages below {@code io.synod}, so it would miss this cycle. */
+    @Test
+    void theMachineryDoesNotUseTheApi() {
+        noClasses().should().dependOnClassesThat().resideInAnyPackage(PACKAGES.toArray(String[]::new))
+                .check(new ClassFileImporter().importPackages("io.synod.internal"));
     }
 
     private static boolean isVisible(Class<?> type) {
