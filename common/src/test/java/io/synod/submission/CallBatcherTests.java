@@ -23,7 +23,8 @@ class CallBatcherTests {
     private final BlockingQueue<Runnable> submitted = new LinkedBlockingQueue<>();
     /** How many commands were submitted at each flush. */
     private final BlockingQueue<Integer> flushed = new LinkedBlockingQueue<>();
-    private final CallBatcher<Integer> turns = new CallBatcher<>(this::question, () -> flushed.add(submitted.size()), 60_000);
+    private final CallBatcher<Integer> turns =
+            new CallBatcher<>(this::question, () -> flushed.add(submitted.size()), 60_000);
 
     private CompletableFuture<Integer> question() {
         CompletableFuture<Integer> question = new CompletableFuture<>();

@@ -67,9 +67,11 @@ public final class LocalCopy<T> {
                         + " must have one of @Command and @Query");
             }
             operations.add(command == null ? Operation.query(method, codecs)
-                    : Operation.command(method, command.value().isEmpty() ? method.getName() : command.value(), codecs));
+                    : Operation.command(method, command.value().isEmpty() ? method.getName() : command.value(),
+                            codecs));
         }
-        return new ObjectCopy<>(type, object, operations, object instanceof Snapshots own ? new OwnSnapshots(own) : null);
+        return new ObjectCopy<>(type, object, operations,
+                object instanceof Snapshots own ? new OwnSnapshots(own) : null);
     }
 
     /**

@@ -101,9 +101,11 @@ public final class SubmitCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         // Standard output belongs to the process, and stays open until the process ends.
         SubmitReport report =
-                new SubmitReport(outstanding, quiet ? null : new PositionWriter(new FileOutputStream(FileDescriptor.out)));
+                new SubmitReport(outstanding,
+                        quiet ? null : new PositionWriter(new FileOutputStream(FileDescriptor.out)));
         long startNanos = System.nanoTime();
-        try (Callbacks callbacks = new Callbacks(); Appender appender = Appender.start(file, settings, callbacks, true)) {
+        try (Callbacks callbacks = new Callbacks();
+                Appender appender = Appender.start(file, settings, callbacks, true)) {
             @Nullable CommandFailure mistake = submitInput(appender, report, settings.valueBytesMax());
             SubmitTally tally = report.await(submitted);
             ClientProcess.requireAlive(appender.node().loop());

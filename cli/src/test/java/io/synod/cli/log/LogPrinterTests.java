@@ -64,7 +64,8 @@ class LogPrinterTests {
         ServiceCalls calls = ServiceCalls.plain();
         try (LogFeed feed = LogFeed.at(new Learners(calls, List.of(learner.address())), null, from)) {
             new LogPrinter(feed, new Rest("learner-0", learner.address(), calls),
-                    new LogPrinter.Options(follow, limit, format), new PositionWriter(lines), new PrintWriter(err, true))
+                    new LogPrinter.Options(follow, limit, format), new PositionWriter(lines),
+                    new PrintWriter(err, true))
                     .run();
         }
         return lines.toString(StandardCharsets.ISO_8859_1);

@@ -104,7 +104,8 @@ class PostedValuesTests {
         submitted.take().outcomes().accept(0, 2, new ValueOutcome.Refused(RefusalReason.QUEUE_FULL));
         submitted.take().outcomes().accept(0, 1, decided(3));
         submitted.take().outcomes().accept(0, 1, new ValueOutcome.Refused(RefusalReason.QUEUE_FULL));
-        assertThat(outcomes).map(CompletableFuture::join).containsExactly(decided(3), new ValueOutcome.Refused(RefusalReason.QUEUE_FULL));
+        assertThat(outcomes).map(CompletableFuture::join).containsExactly(decided(3),
+                new ValueOutcome.Refused(RefusalReason.QUEUE_FULL));
     }
 
     @Test

@@ -140,7 +140,8 @@ class ValuesServletTests {
             assertProblem(result, 503, "urn:synod:problem:not-submitted");
             assertThat(result).bodyJson().extractingPath("$.reason").isEqualTo(reason.name());
         }
-        assertProblem(post(new ValueOutcome.Refused(RefusalReason.NOT_RUNNING, "FAILED"), "a"), 503, "urn:synod:problem:not-submitted");
+        assertProblem(post(new ValueOutcome.Refused(RefusalReason.NOT_RUNNING, "FAILED"), "a"), 503,
+                "urn:synod:problem:not-submitted");
     }
 
     @Test

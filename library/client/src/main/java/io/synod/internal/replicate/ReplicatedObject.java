@@ -55,8 +55,9 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         this.entries = new MachineEntry(name);
         this.appender = appender;
         this.loop = new CopyLoop(name, copy, learners, local, caller, calls);
-        this.turns = new CallBatcher<>(new ReadBarrier(local.readPoints()::ask, loop.progress(), ReadBarrier.PATIENCE)::pass,
-                this::submitTurn);
+        this.turns =
+                new CallBatcher<>(new ReadBarrier(local.readPoints()::ask, loop.progress(), ReadBarrier.PATIENCE)::pass,
+                        this::submitTurn);
         loop.start();
     }
 
