@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The clients of a torture: some nodes of this process, and one that goes through a client-service. */
+/** Runs the clients of a torture: some nodes of this process, and one client that goes through a client-service. */
 final class Clients implements AutoCloseable {
 
     private static final int NODES = 3;
@@ -20,7 +20,7 @@ final class Clients implements AutoCloseable {
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long CALL_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
-    /** One node, and the load on it. */
+    /** Pairs a client's node with the load that runs on it. */
     private static final class Node {
         private final ClientProcess process;
         private final RecordedLoad[] load = new RecordedLoad[1];
@@ -49,7 +49,7 @@ final class Clients implements AutoCloseable {
         nodes.forEach(node -> node.process.requireAlive());
     }
 
-    /** Submits nothing more; what is open gets its outcome later. */
+    /** Stops submitting. Values that are still open get their outcomes later. */
     void end() {
         nodes.forEach(node -> node.process.loop().execute((_, _) -> node.load[0].end()));
         http.close();

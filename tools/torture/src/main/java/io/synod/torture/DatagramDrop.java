@@ -78,7 +78,7 @@ public final class DatagramDrop implements AutoCloseable {
         return list.lines().filter(line -> line.contains(" " + ports + " ")).mapToLong(DatagramDrop::packets).sum();
     }
 
-    /** The line holds {@code -c PACKETS BYTES}. */
+    /** Reads the count of packets from a line that holds {@code -c PACKETS BYTES}. */
     private static long packets(String line) {
         int at = line.indexOf(" -c ");
         return at < 0 ? 0 : Long.parseLong(line.substring(at + 4).split(" ")[0]);

@@ -17,19 +17,19 @@ record Fault(long atMillis, long millis, Kind kind, String victim, String other,
     static final String LEADER = "leader";
     static final String ALL = "all";
 
-    /** What is done. */
+    /** Says what a fault does. */
     enum Kind {
-        /** {@code kill -9}, and started again afterwards. */
+        /** The victim is killed by {@code kill -9}, and started again afterwards. */
         KILL,
-        /** All processes at once, and started again together. */
+        /** All processes are killed at once, and started again together. */
         KILL_ALL,
-        /** {@code SIGSTOP}, and {@code SIGCONT} afterwards. */
+        /** The victim is halted by {@code SIGSTOP}, and continued afterwards. */
         PAUSE,
-        /** Halted and continued many times a second. */
+        /** The victim is halted and continued many times a second. */
         SLOW,
-        /** No datagram reaches it. */
+        /** No datagram reaches the victim. */
         CUT_IN,
-        /** None of its datagrams arrive. */
+        /** None of the victim's datagrams arrive. */
         CUT_OUT,
         /** What one process sends to one other does not arrive. */
         CUT_LINK,
@@ -53,7 +53,7 @@ record Fault(long atMillis, long millis, Kind kind, String victim, String other,
         return atMillis + millis;
     }
 
-    /** Returns what happens, in words. */
+    /** Describes the fault in words. */
     String words() {
         String what = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
         return switch (kind) {

@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Does to a cluster what a schedule says, and undoes it again. A process suffers one fault of those that halt or end it at a time,
- * but that all are killed at once, which spares nobody. For one thread; {@link #isExpectedDown} and {@link #hasForgotten} for any.
+ * Begins and ends the faults of a schedule on a cluster. A process suffers only one fault at a time that halts or ends it, except when
+ * all processes are killed at once. One thread uses this class, but any thread may call {@link #isExpectedDown} and {@link #hasForgotten}.
  */
 final class FaultInjector implements AutoCloseable {
 
     private static final long FREE_BYTES_LEFT = 8L << 20;
     private static final String VOTING = "voting";
-    /** What a learner says that needs nothing of others. */
+    /** A learner reports one of these states once it needs nothing from other learners. */
     private static final Set<String> LEVEL = Set.of("current", "behind");
     private static final Duration CHANGE_MAX = Duration.ofSeconds(10);
     private static final long CHANGE_PAUSE_MILLIS = 100;
@@ -40,18 +40,18 @@ final class FaultInjector implements AutoCloseable {
     private final @Nullable SmallVolume volume;
     private final Map<Fault, AutoCloseable> active = new LinkedHashMap<>();
     private final Set<ServiceName> harmed = new HashSet<>();
-    /** The acceptor that lost what it knew, until it votes again. One at a time: of two that forget, nobody remembers. */
+    /** This acceptor has lost its store and does not vote yet. Only one is wiped at a time, or a decision could be lost. */
     private @Nullable ServiceName rejoining;
-    /** The learner that lost its log, until it keeps again what the other one does; if both lost it, it would be gone. */
+    /** This learner has lost its log and has not caught up yet. Only one is wiped at a time, or the log would be gone. */
     private @Nullable ServiceName catchingUp;
-    /** What the returning learner must keep to count as back; 0 while that is not known. */
+    /** The wiped learner counts as back once it keeps this instance; 0 while the instance is not known. */
     private long catchUpGoal;
-    /** Learners that lost their log at some time, so that they cannot tell all of it any more. */
+    /** These learners have lost their logs at some time, so they can no longer deliver the whole log. */
     private final Set<ServiceName> forgetful = ConcurrentHashMap.newKeySet();
-    /** Shared with who looks after the processes. */
+    /** The thread that watches the processes reads this set too. */
     private final Set<ServiceName> down = new HashSet<>();
     private final MemberExchange members;
-    /** Who is exchanged; null if all are back in their places. */
+    /** This exchange of members is under way; null if all members are back in their places. */
     private @Nullable Replacement replacement;
 
     /** @param standIn takes the place of the victim for a time */
@@ -168,7 +168,7 @@ final class FaultInjector implements AutoCloseable {
         return List.of(named(fault.victim()));
     }
 
-    /** While another one has the place of a process, it also suffers what that one should. */
+    /** Returns the process of a name, or its stand-in, which suffers the faults of the process that it replaces. */
     private ServiceName named(String name) {
         Replacement now = replacement;
         return cluster.services().stream().filter(service -> service.toString().equals(name)).findFirst()
@@ -177,7 +177,7 @@ final class FaultInjector implements AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException("no such process: " + name));
     }
 
-    /** Starts what harms a process, and makes it available for the next fault when that is over. */
+    /** Starts a fault that harms a process, and frees the process for the next fault when this fault is over. */
     private String harm(Fault fault, ServiceName victim, Supplier<AutoCloseable> deed) {
         if (isExpectedDown(victim) || harmed.contains(victim)) {
             return "(left out: " + victim + " suffers another fault)";
@@ -194,7 +194,7 @@ final class FaultInjector implements AutoCloseable {
         return victim.toString();
     }
 
-    /** Without a majority there would be no load to harm. That all are away at once is a fault of its own. */
+    /** A majority of acceptors is spared, or no load would be left to harm. Killing all at once is a fault of its own. */
     private boolean isAnotherAcceptorAway(ServiceName victim) {
         return cluster.services().stream()
                 .filter(service -> service.type() == NodeType.ACCEPTOR && !service.equals(victim))
@@ -210,7 +210,7 @@ final class FaultInjector implements AutoCloseable {
         return () -> victims.forEach(this::bringBack);
     }
 
-    /** Unless it was removed meanwhile, and perhaps added again. */
+    /** Starts a service again, unless the service was removed meanwhile or runs already. */
     private void bringBack(ServiceName service) {
         if (cluster.services().contains(service) && cluster.pid(service) < 0) {
             cluster.start(service);
@@ -226,7 +226,7 @@ final class FaultInjector implements AutoCloseable {
         return () -> resume(victim, pid);
     }
 
-    /** It may have been killed with all others meanwhile. */
+    /** Continues a halted process, unless it was killed with all others meanwhile. */
     private void resume(ServiceName victim, long pid) {
         if (cluster.pid(victim) == pid) {
             cluster.signal(victim, "CONT");
@@ -318,12 +318,12 @@ final class FaultInjector implements AutoCloseable {
         return members.unfinished();
     }
 
-    /** How many changes of members were complete. */
+    /** Returns how many changes of members were completed. */
     int memberChanges() {
         return members.changes();
     }
 
-    /** Sees to it that what was wiped comes back; to be called now and then. */
+    /** Brings wiped acceptors and learners back. The caller calls this method now and then. */
     void help() {
         ServiceName acceptor = rejoining;
         if (acceptor != null && !isExpectedDown(acceptor)) {

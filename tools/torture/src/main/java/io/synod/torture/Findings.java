@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What is wrong, by kind; the worst kind makes the exit status. Safe for use by several threads. */
+/** Collects what went wrong, by kind. The worst kind makes the exit status. Several threads may use it. */
 final class Findings {
 
     /** Exit status: a process ended by itself, or a role failed. */
@@ -37,7 +37,7 @@ final class Findings {
         return crashes.isEmpty() && breaches.isEmpty() && stalls.isEmpty();
     }
 
-    /** Returns a line for each, the worst kind first. */
+    /** Returns a line for each finding, the worst kind first. */
     synchronized List<String> lines() {
         List<String> lines = new ArrayList<>();
         breaches.forEach(what -> lines.add("SAFETY: " + what));

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Submits one value after the other to a client-service, and writes down what it is told. */
+/** Submits one value after the other to a client-service, and records each outcome in the history. */
 final class HttpLoad implements AutoCloseable {
 
     private static final JsonMapper JSON = new JsonMapper();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** An application that takes one lock again and again, by the library and a connection of its own. Thread-safe. */
 final class LockContender implements AutoCloseable {
 
-    /** Shorter than most faults, so that holders lose it. */
+    /** A lease is shorter than most faults, so that holders lose the lock. */
     private static final Duration LEASE = Duration.ofMillis(600);
     private static final Duration WAIT = Duration.ofSeconds(2);
     private static final long HOLD_MILLIS = 20;
@@ -61,7 +61,7 @@ final class LockContender implements AutoCloseable {
         }
     }
 
-    /** Whether it comes of learners that did not answer. */
+    /** Returns whether a failure was caused by learners that did not answer. */
     private static boolean isOfSilence(@Nullable Throwable failure) {
         return failure != null && (failure instanceof IOException || isOfSilence(failure.getCause()));
     }
@@ -93,18 +93,18 @@ final class LockContender implements AutoCloseable {
         TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
     }
 
-    /** The fencing number under which it last held the lock; 0 for none. */
+    /** Returns the fencing number under which this contender last held the lock; 0 for none. */
     long lastNumber() {
         return lastNumber;
     }
 
-    /** Whether its copy has stopped because no learner has the log that it needs. */
+    /** Returns whether this contender's copy of the locks has stopped because no learner has the log that the copy needs. */
     boolean lacksLog() {
         SynodException last = failure;
         return last != null && last.getCause() instanceof LogGoneException;
     }
 
-    /** Says how it is doing, in a line. */
+    /** Describes the state of this contender in a line. */
     String state() {
         SynodException last = failure;
         return "last held under " + lastNumber + (last == null ? "" : ", then: " + last.getMessage());

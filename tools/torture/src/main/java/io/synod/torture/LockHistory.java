@@ -17,12 +17,12 @@ final class LockHistory {
         this.findings = findings;
     }
 
-    /** The highest fencing number so far; 0 for none. */
+    /** Returns the highest fencing number so far; 0 for none. */
     synchronized long highest() {
         return highest;
     }
 
-    /** How often the lock was acquired. */
+    /** Returns how often the lock was acquired. */
     synchronized int holders() {
         return given.size();
     }

@@ -10,12 +10,12 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes who belongs to a cluster, one step after the other, while faults go on; a step that fails is tried again. For one thread,
- * which calls {@link #look} again and again; only the calls that wait for the cluster are made by others.
+ * Changes the members of a cluster step by step while faults go on, and retries a step that fails. One thread calls {@link #look} again
+ * and again. Other threads make only the calls that wait for the cluster.
  */
 final class MemberExchange {
 
-    /** What is done to the cluster. */
+    /** Carries out the steps of an exchange on a cluster. */
     interface Site {
 
         /** Starts a process that is to be a member, unless it is there. */
@@ -113,7 +113,7 @@ final class MemberExchange {
         return steps.isEmpty();
     }
 
-    /** Returns whether a process comes or goes just now, so that it need not do what members do. */
+    /** Returns whether a process is joining or leaving just now, so that it need not behave as a member. */
     boolean isMoving(ServiceName service) {
         Step step = steps.peek();
         return step != null && step.service.equals(service);
@@ -125,7 +125,7 @@ final class MemberExchange {
         return step == null ? "" : (step.member ? "add " : "remove ") + step.service + ": " + problem;
     }
 
-    /** How many changes were complete. */
+    /** Returns how many changes were completed. */
     int changes() {
         return changes;
     }

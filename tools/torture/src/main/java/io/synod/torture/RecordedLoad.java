@@ -50,12 +50,12 @@ final class RecordedLoad implements Role {
         this.open = new int[client.lanes()];
     }
 
-    /** Submits nothing more by itself. On the loop's thread. */
+    /** Stops submitting. Only the loop's thread may call this method. */
     void end() {
         running = false;
     }
 
-    /** Submits a last value in each lane, and returns their ids. On the loop's thread. */
+    /** Submits a last value in each lane, and returns the ids of these values. Only the loop's thread may call this method. */
     List<String> submitLast(long nowNanos) {
         List<String> ids = new ArrayList<>();
         for (int lane = 0; lane < open.length; lane++) {

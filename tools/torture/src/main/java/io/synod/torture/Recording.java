@@ -16,12 +16,12 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Follows what one learner delivers, however often the learner goes away, and writes it down. */
+/** Follows what one learner delivers, however often the learner goes away, and records the values in the history. */
 final class Recording implements AutoCloseable {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final String EARLIEST = "earliest";
-    /** How the commands begin that the library submits for locks, in Base64. */
+    /** The commands that the library submits for locks begin like this, in Base64. */
     private static final String COMMAND_MARK = "sx6XXAjk";
     private static final int PAGE_VALUES_MAX = 2_000;
     private static final int LONG_POLL_MILLIS = 1_000;
@@ -68,19 +68,19 @@ final class Recording implements AutoCloseable {
         return new Recording(learner, port, "1", null, mayForget, history, findings);
     }
 
-    /** From where the log is now, of a learner that is a member for a time. What it takes from others may lack a part. */
+    /** Records a temporary member from the present end of the log. A log that the learner took from others may lack a part. */
     static Recording fromNow(String learner, int port, History history, Findings findings) {
         long instance = history.lastInstance();
         return new Recording(learner, port, String.valueOf(instance), history.readerFrom(learner, instance),
                 () -> true, history, findings);
     }
 
-    /** From the earliest that the learner still has: what it delivered before must have been told by others. */
+    /** Records from the earliest value that the learner still has. Other recordings must have covered the values before it. */
     static Recording fromEarliest(String learner, int port, History history, Findings findings) {
         return new Recording(learner, port, EARLIEST, null, () -> false, history, findings);
     }
 
-    /** How many values it has written down, or begun behind. */
+    /** Returns how many values this recording has recorded, including those that lie before its start. */
     int count() {
         History.Reader current = reader;
         return current == null ? 0 : current.count();
@@ -98,7 +98,7 @@ final class Recording implements AutoCloseable {
         }
     }
 
-    /** Returns whether it led further. */
+    /** Reads one page, and returns whether the position has advanced. */
     private boolean readPage() throws InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(base + position)).timeout(ANSWER_MAX).build();
         try {
@@ -155,7 +155,7 @@ final class Recording implements AutoCloseable {
         return true;
     }
 
-    /** Ends, and expects nothing more of the learner. */
+    /** Ends the recording. The history expects nothing more of the learner. */
     void forget() {
         close();
         History.Reader current = reader;

@@ -17,7 +17,7 @@ final class Schedule {
     private static final int TIME_MILLIS_MIN = 200;
     private static final int TIME_MILLIS_MAX = 6_000;
     private static final int LOSS_PERCENT_MAX = 40;
-    /** By weight: a kind that is named twice comes twice as often. */
+    /** The kinds are drawn by weight: a kind that is named twice comes twice as often. */
     private static final List<Kind> KINDS =
             List.of(Kind.KILL, Kind.KILL, Kind.KILL, Kind.PAUSE, Kind.PAUSE, Kind.SLOW, Kind.CUT_IN,
                     Kind.CUT_OUT, Kind.CUT_LINK, Kind.CUT_LINK, Kind.LOSS, Kind.LOSS, Kind.FILL, Kind.WIPE,
@@ -29,7 +29,7 @@ final class Schedule {
     private final List<String> keepers = new ArrayList<>();
     private final List<String> voters = new ArrayList<>();
     private final List<String> others;
-    /** Who may be exchanged: all but the acceptor whose disk is its own. */
+    /** These processes may be exchanged: all but the acceptor that has a disk of its own. */
     private final List<String> movable = new ArrayList<>();
     private final String small;
 
@@ -93,7 +93,7 @@ final class Schedule {
         };
     }
 
-    /** The leader as often as any acceptor and as any of the rest. */
+    /** Draws the leader, an acceptor or another process, each with the same chance. */
     private String victim() {
         return switch (random.nextInt(3)) {
             case 0 -> Fault.LEADER;

@@ -32,7 +32,7 @@ public final class SmallVolume implements AutoCloseable {
         this.image = image;
     }
 
-    /** Returns whether this process may mount one: tries it. */
+    /** Returns whether this process may mount a volume, which it finds out by trying. */
     public static boolean isPossible() {
         try {
             Path directory = Files.createTempDirectory("synod-volume-");
@@ -138,7 +138,7 @@ public final class SmallVolume implements AutoCloseable {
         }
     }
 
-    /** Also while a process that is about to end holds files open there. */
+    /** Unmounts the volume, even while a process that is about to end holds files open there. */
     private void unmount() {
         if (mounted.getAndSet(false)) {
             thaw();

@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One run: load, recorders and faults on a cluster that takes values; then everything heals, and the whole history is checked. */
+/** Runs load, recorders and faults on a cluster that takes values, then heals the cluster and checks the whole history. */
 final class Torture {
 
     private static final long POLL_MILLIS = 50;
@@ -28,7 +28,7 @@ final class Torture {
     /** Two processes may have to start, one after the other, on a busy machine. */
     private static final long CHANGES_MILLIS_MAX = 180_000;
     private static final long HEAL_MILLIS_MAX = 60_000;
-    /** Longer than a client's deadline, within which every value gets its outcome. */
+    /** This wait is longer than a client's deadline, within which every value gets its outcome. */
     private static final long OUTCOMES_MILLIS_MAX = 20_000;
     private static final long LEVEL_MILLIS_MAX = 60_000;
     private static final long ATTEMPTS_OF_A_SHORT_LIFE = 100;
@@ -47,7 +47,7 @@ final class Torture {
     private final LockHistory locks = new LockHistory(findings);
     private final DeliveryStats deliveries = new DeliveryStats();
     private final List<Recording> recordings = new ArrayList<>();
-    /** Of learners that are members for a time. */
+    /** These recordings follow learners that are members only for a time. */
     private final Map<ServiceName, Recording> guests = new HashMap<>();
     private long beganNanos;
     private long nextWatchMillis;
@@ -109,7 +109,7 @@ final class Torture {
                 () -> "the cluster does not heal: " + String.join("; ", cluster.complaints()));
     }
 
-    /** It gets the lock once more, unless wiped learners have lost what its copy needs, and it is told so (rule S12). */
+    /** Waits until a contender gets the lock once more, or is told that wiped learners have lost what its copy needs (rule S12). */
     private void awaitLock(LockContender contender) throws InterruptedException {
         long highest = locks.highest();
         boolean mayLack = cluster.services().stream().anyMatch(injector::hasForgotten);
@@ -178,7 +178,7 @@ final class Torture {
         waitUntil(millis, clients);
     }
 
-    /** Looks after everything until a time has come, or something is wrong. */
+    /** Watches the cluster until a time has come, or until something is wrong. */
     private void waitUntil(long untilMillis, Clients clients) throws InterruptedException {
         while (elapsedMillis() < untilMillis && findings.isEmpty()) {
             TimeUnit.MILLISECONDS.sleep(Math.clamp(untilMillis - elapsedMillis(), 1, POLL_MILLIS));
@@ -218,7 +218,7 @@ final class Torture {
         }
     }
 
-    /** The healed cluster takes values in every session, and all recorders see them. */
+    /** Checks that the healed cluster takes values in every session, and that all recorders see these values. */
     private void probe(Clients clients) throws InterruptedException, LoopUnavailableException {
         if (!findings.isEmpty()) {
             return;
@@ -229,7 +229,7 @@ final class Torture {
                 () -> "not all learners deliver the last values");
     }
 
-    /** Once more all that learners still have, as one who comes late would read it. */
+    /** Reads once more all that the learners still have, as a late reader would. */
     private void readAgain() throws InterruptedException {
         if (!findings.isEmpty()) {
             return;

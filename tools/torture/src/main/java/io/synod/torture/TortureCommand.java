@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code synod torture}: faults, load and recorders on a real local cluster, and the check of the whole history. */
+/** {@code synod torture} puts a real local cluster under faults and load, and checks the whole history. */
 @Command(
         name = "torture",
         description = {
@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
         })
 public final class TortureCommand implements Callable<Integer> {
 
-    /** Small enough that a learner which lost its log always needs what acceptors have trimmed. */
+    /** Trims come so often that a learner which lost its log always needs instances that the acceptors have trimmed. */
     private static final List<String> PROPERTIES = List.of("paxos.acceptor.free-bytes-min=16MB",
             "paxos.learner.can-trim=true", "paxos.learner.trim-every=1000");
     private static final long VOLUME_BYTES = 256L << 20;
@@ -136,7 +136,7 @@ public final class TortureCommand implements Callable<Integer> {
         out.flush();
     }
 
-    /** The disk of the last acceptor; null where none can be mounted. */
+    /** Mounts the disk of the last acceptor; returns null where no volume can be mounted. */
     private static @Nullable SmallVolume volume(OwnCluster cluster, PrintWriter out) {
         if (!SmallVolume.isPossible()) {
             out.println("the full disk is left out: it needs root, loop devices and mkfs.ext4");

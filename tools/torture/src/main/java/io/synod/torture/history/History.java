@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients submitted and were told, what learners delivered, and whether it agrees. Every value that is submitted is unlike all others.
+ * Checks what clients submitted and were told against what learners delivered. Every submitted value must differ from all others.
  *
  * <p>What can be judged at once is judged when it is told, the rest by {@link #violations}:
  *
@@ -34,7 +34,7 @@ public final class History {
     private static final int SHOWN_CHARS_MAX = 80;
     private static final int NOWHERE = -1;
 
-    /** What became of a value as its client was told. */
+    /** Says what a client was told of a value. */
     private enum Outcome {
         NONE,
         ACKNOWLEDGED,
@@ -45,7 +45,7 @@ public final class History {
     private static final class Value {
         private final String stream;
         private final long number;
-        /** What had been acknowledged anywhere when it was submitted. */
+        /** The log had been acknowledged up to this place when the value was submitted. */
         private final Place floor;
         private Outcome outcome = Outcome.NONE;
         private @Nullable Place told;
@@ -147,7 +147,7 @@ public final class History {
         return log.isEmpty() ? 1 : log.getLast().place.instance();
     }
 
-    /** Tells in order what one learner delivers. */
+    /** Records in order what one learner delivers. */
     public final class Reader {
 
         private final String learner;
@@ -204,7 +204,7 @@ public final class History {
             at++;
         }
 
-        /** How many values were told. */
+        /** Returns how many values this reader has recorded. */
         public int count() {
             synchronized (History.this) {
                 return at;
@@ -258,22 +258,22 @@ public final class History {
         return known == null || known.deliveredAt == NOWHERE ? null : log.get(known.deliveredAt).place;
     }
 
-    /** How many values were acknowledged. */
+    /** Returns how many values were acknowledged. */
     public int acknowledgedCount() {
         return count(Outcome.ACKNOWLEDGED);
     }
 
-    /** How many values were refused. */
+    /** Returns how many values were refused. */
     public int refusedCount() {
         return count(Outcome.REFUSED);
     }
 
-    /** Of how many values the outcome is unknown. */
+    /** Returns how many values have an unknown outcome. */
     public int unknownCount() {
         return count(Outcome.UNKNOWN);
     }
 
-    /** How many values have no outcome yet. */
+    /** Returns how many values have no outcome yet. */
     public int openCount() {
         return count(Outcome.NONE);
     }
@@ -282,12 +282,12 @@ public final class History {
         return counts.getOrDefault(outcome, 0);
     }
 
-    /** How many values were delivered. */
+    /** Returns how many values were delivered. */
     public synchronized int deliveredCount() {
         return log.size();
     }
 
-    /** Returns what was seen not to agree as it was told; little work, unlike {@link #violations}. */
+    /** Returns the violations that showed while values were recorded. This takes little work, unlike {@link #violations}. */
     public synchronized List<String> violationsSoFar() {
         return List.copyOf(violations);
     }

@@ -2,7 +2,7 @@ package io.synod.torture.pause;
 
 import java.util.Arrays;
 
-/** How many values were delivered by when, as somebody looked who asks often. For one thread. */
+/** Keeps frequent samples of how many values were delivered by when. Only one thread may use it. */
 final class DeliveryTrace {
 
     private static final long WINDOW_NANOS = 500_000_000;

@@ -28,7 +28,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code synod failover}: for how long nothing is decided when the leader is killed, measured under load. A benchmark, not listed by help. */
+/** {@code synod failover} measures under load for how long nothing is decided when the leader is killed. The help does not list it. */
 @Command(
         name = "failover",
         hidden = true,

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code synod reconfigure}: what a change of acceptors costs under load, beside what a failover costs. A benchmark, not listed by help.
+ * {@code synod reconfigure} measures what a change of acceptors costs under load, and what a failover costs. The help does not list it.
  */
 @Command(
         name = "reconfigure",
@@ -158,7 +158,7 @@ public final class ReconfigureCommand implements Callable<Integer> {
                 cluster.changeMembers(acceptor, true, CHANGE_MAX);
                 return;
             } catch (CommandFailure e) {
-                // It has to start first.
+                // The cluster refuses the change until the new acceptor has started.
                 if (System.nanoTime() - end > 0) {
                     throw e;
                 }
