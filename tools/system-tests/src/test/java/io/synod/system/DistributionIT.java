@@ -70,6 +70,7 @@ class DistributionIT {
         DemoIT.assertNothingIsLeft(temporary);
         assertThat(synod.run("version").requireOk().out()).startsWith("synod ").doesNotContain("development");
         assertThat(synod.run("simulate", "--seeds", "2").requireOk().out()).isNotEmpty();
+        assertThat(synod.run("torture", "--minutes", "0").err()).contains("--minutes is 0.0");
         assertThat(synod.run("run", "acceptor-0", "--paxos.id=7").exit()).isEqualTo(78);
         assertThat(synod.run("run", "acceptor").exit()).isEqualTo(2);
         try (Stream<Path> files = Files.walk(unpacked)) {
@@ -98,6 +99,22 @@ class DistributionIT {
         }
     }
 
+    /** The same sources make the same bytes only if no entry bears the owner, the umask or the time of the build. */
+    @Test
+    void noEntryDependsOnWhoBuiltItOrWhen() {
+        Commands.Ended tar = Commands.run(UNPACKED_MAX,
+                List.of("tar", "--utc", "-tvzf", Synod.archive(".tar.gz").toString()));
+        List<String[]> entries = tar.output().lines().map(line -> line.split(" +")).toList();
+        List<String> names = entries.stream().map(entry -> entry[5]).toList();
+        assertThat(entries).hasSizeGreaterThan(50).allSatisfy(entry -> {
+            String name = entry[5];
+            String mode = name.endsWith("/") ? "drwxr-xr-x" : name.endsWith("/bin/synod") ? "-rwxr-xr-x" : "-rw-r--r--";
+            assertThat(List.of(entry[0], entry[1], entry[3], entry[4])).as(name)
+                    .containsExactly(mode, "root/root", "2026-01-01", "00:00");
+            assertThat(names).as("the folder of " + name).contains(name.substring(0, name.lastIndexOf('/') + 1));
+        });
+    }
+
     @Test
     void systemdUnderstandsTheUnit() throws IOException {
         assumeTrue(Commands.exists("systemd-analyze"));
@@ -112,6 +129,8 @@ class DistributionIT {
     @Test
     void theScriptCompletesCommandsAndOptions() throws IOException {
         String script = synod().run("completion").requireOk().out();
+        assertThat(script).contains("--minutes");
+        assertThat(unpacked.resolve("completion/synod.bash")).hasContent(script);
         Path file = Files.writeString(temporary.resolve("completion"), script);
         Commands.Ended completed = Commands.run(UNPACKED_MAX, List.of("bash", "-c",
                 "source '" + file + "'; COMP_WORDS=(synod submit --dead); COMP_CWORD=2; "
