@@ -23,10 +23,6 @@
       <artifactId>synod-service-base</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.synod</groupId>
-      <artifactId>synod-node</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>

@@ -25,10 +25,6 @@
     <dependency>
       <groupId>io.synod</groupId>
       <artifactId>synod-node</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.synod</groupId>
-      <artifactId>synod-node</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

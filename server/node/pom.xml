@@ -51,6 +51,16 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- The file does not have Logback's usual name, or the tests of the services would find it among the fixtures. -->
+            <logback.configurationFile>warnings-only.xml</logback.configurationFile>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -19,15 +19,6 @@
       <groupId>io.synod</groupId>
       <artifactId>synod-common</artifactId>
     </dependency>
-    <!-- What the stores are started by, counted and logged with. -->
-    <dependency>
-      <groupId>org.springframework</groupId>
-      <artifactId>spring-context</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-core</artifactId>
-    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>

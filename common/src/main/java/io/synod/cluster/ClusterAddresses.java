@@ -1,6 +1,16 @@
 package io.synod.cluster;
 
-import io.synod.cluster.ClusterDescription.Members;
+import static io.synod.cluster.PaxosProperties.ACCEPTORS;
+import static io.synod.cluster.PaxosProperties.ACCEPTOR_COUNT;
+import static io.synod.cluster.PaxosProperties.CLUSTER_NAME;
+import static io.synod.cluster.PaxosProperties.HOST;
+import static io.synod.cluster.PaxosProperties.LEARNERS;
+import static io.synod.cluster.PaxosProperties.LEARNER_COUNT;
+import static io.synod.cluster.PaxosProperties.PROPOSERS;
+import static io.synod.cluster.PaxosProperties.PROPOSER_COUNT;
+import static io.synod.cluster.PaxosProperties.REPLICAS;
+import static io.synod.cluster.PaxosProperties.REPLICA_COUNT;
+
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Ids;
 import io.synod.protocol.NodeId;
@@ -30,7 +40,6 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
     /** Stands in a list in place of the address where nobody has an id, such as that of a member that was removed. */
     public static final String FREE = "-";
 
-    private static final String CLUSTER = "paxos.cluster.";
     private static final String QUORUM = "paxos.quorum.";
     private static final List<NodeType> SEPARATE = List.of(NodeType.ACCEPTOR, NodeType.PROPOSER, NodeType.LEARNER);
 
@@ -39,69 +48,83 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
     }
 
     /**
-     * Completes a description.
+     * Reads {@code paxos.cluster.*}.
      *
      * @throws ConfigurationException naming the property that is wrong
      */
-    public static ClusterAddresses of(ClusterDescription cluster) {
-        if (cluster.name().isBlank()) {
-            throw new ConfigurationException(CLUSTER + "name", cluster.name(), "must be any text but an empty one");
+    public static ClusterAddresses of(PropertyValues cluster) {
+        String name = cluster.get(CLUSTER_NAME);
+        if (name.isBlank()) {
+            throw CLUSTER_NAME.refuse(name, "must be any text but an empty one");
         }
         Map<NodeId, PeerAddress> addresses = new LinkedHashMap<>();
         ClusterLayout layout;
-        if (cluster.of(NodeType.REPLICA).isNobody()) {
-            Ids acceptors = add(addresses, cluster, NodeType.ACCEPTOR, 3, Quorums.ACCEPTORS_MAX);
-            Ids proposers = add(addresses, cluster, NodeType.PROPOSER, 1, NodeType.IDS_MAX);
-            Ids learners = add(addresses, cluster, NodeType.LEARNER, 1, NodeType.IDS_MAX);
+        if (isNobody(cluster, NodeType.REPLICA)) {
+            Ids acceptors = add(addresses, cluster, NodeType.ACCEPTOR, Quorums.ACCEPTORS_MAX);
+            Ids proposers = add(addresses, cluster, NodeType.PROPOSER, NodeType.IDS_MAX);
+            Ids learners = add(addresses, cluster, NodeType.LEARNER, NodeType.IDS_MAX);
             layout = new ClusterLayout(acceptors, proposers, learners, false);
         } else {
-            SEPARATE.forEach(type -> refuseBesideReplicas(type, cluster.of(type)));
-            Ids replicas = add(addresses, cluster, NodeType.REPLICA, 0, Quorums.ACCEPTORS_MAX);
+            SEPARATE.forEach(type -> refuseBesideReplicas(cluster, type));
+            Ids replicas = add(addresses, cluster, NodeType.REPLICA, Quorums.ACCEPTORS_MAX);
             layout = new ClusterLayout(replicas, replicas, replicas, true);
         }
         refuseDuplicates(addresses);
-        return new ClusterAddresses(cluster.name(), layout, addresses);
+        return new ClusterAddresses(name, layout, addresses);
     }
 
-    /** The property that lists the addresses of a type. */
-    static String listProperty(NodeType type) {
-        return CLUSTER + type + "s";
+    private static Property<List<String>> listProperty(NodeType type) {
+        return switch (type) {
+            case ACCEPTOR -> ACCEPTORS;
+            case PROPOSER -> PROPOSERS;
+            case LEARNER -> LEARNERS;
+            case REPLICA -> REPLICAS;
+            case CLIENT -> throw new IllegalArgumentException("clients are not listed");
+        };
     }
 
-    /** The property that says how many there are of a type. */
-    static String countProperty(NodeType type) {
-        return CLUSTER + type + "-count";
+    private static Property<Integer> countProperty(NodeType type) {
+        return switch (type) {
+            case ACCEPTOR -> ACCEPTOR_COUNT;
+            case PROPOSER -> PROPOSER_COUNT;
+            case LEARNER -> LEARNER_COUNT;
+            case REPLICA -> REPLICA_COUNT;
+            case CLIENT -> throw new IllegalArgumentException("clients are not counted");
+        };
     }
 
-    private static void refuseBesideReplicas(NodeType type, Members members) {
-        if (!members.isNobody()) {
-            boolean listed = !members.addresses().isEmpty();
-            throw new ConfigurationException(listed ? listProperty(type) : countProperty(type),
-                    listed ? String.join(",", members.addresses()) : members.count(),
-                    "a cluster of replicas has no " + type + "s beside them");
+    private static boolean isNobody(PropertyValues cluster, NodeType type) {
+        Integer count = cluster.find(countProperty(type));
+        return cluster.get(listProperty(type)).isEmpty() && (count == null || count == 0);
+    }
+
+    private static void refuseBesideReplicas(PropertyValues cluster, NodeType type) {
+        if (!isNobody(cluster, type)) {
+            List<String> listed = cluster.get(listProperty(type));
+            String why = "a cluster of replicas has no " + type + "s beside them";
+            throw listed.isEmpty() ? countProperty(type).refuse(cluster.get(countProperty(type)), why)
+                    : listProperty(type).refuse(String.join(",", listed), why);
         }
     }
 
     /** Adds the nodes of a type, and returns their ids. */
-    private static Ids add(Map<NodeId, PeerAddress> addresses, ClusterDescription cluster, NodeType type, int usual,
-            int max) {
-        List<String> listed = cluster.of(type).addresses();
-        Integer count = cluster.of(type).count();
-        int n = !listed.isEmpty() ? listed.size() : count == null ? usual : count;
+    private static Ids add(Map<NodeId, PeerAddress> addresses, PropertyValues cluster, NodeType type, int max) {
+        List<String> listed = cluster.get(listProperty(type));
+        Integer count = cluster.find(countProperty(type));
+        int n = listed.isEmpty() ? cluster.get(countProperty(type)) : listed.size();
         if (n < 1 || n > max) {
             throw new ConfigurationException(
-                    listed.isEmpty() ? countProperty(type) : listProperty(type) + " (how many)",
-                    n, Ranges.between(1, max));
+                    listed.isEmpty() ? countProperty(type).name() : listProperty(type) + " (how many)", n,
+                    Ranges.between(1, max));
         }
         if (!listed.isEmpty() && count != null && count != n) {
-            throw new ConfigurationException(countProperty(type), count,
-                    listProperty(type) + " lists " + n + ": set one of the two");
+            throw countProperty(type).refuse(count, listProperty(type) + " lists " + n + ": set one of the two");
         }
         Ids ids = Ids.below(0);
         for (int id = 0; id < n; id++) {
             NodeId node = NodeId.of(type, id);
             if (listed.isEmpty()) {
-                addresses.put(node, usual(cluster.host(), node));
+                addresses.put(node, usual(cluster.get(HOST), node));
             } else if (!listed.get(id).strip().equals(FREE)) {
                 addresses.put(node, parse(node, listed.get(id)));
             } else {
@@ -110,14 +133,14 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
             ids = ids.with(id);
         }
         if (ids.count() == 0) {
-            throw new ConfigurationException(listProperty(type), String.join(",", listed), "must name one at least");
+            throw listProperty(type).refuse(String.join(",", listed), "must name one at least");
         }
         return ids;
     }
 
     private static PeerAddress usual(String host, NodeId node) {
         if (host.isBlank()) {
-            throw new ConfigurationException(CLUSTER + "host", host, "must be a host's name or address");
+            throw HOST.refuse(host, "must be a host's name or address");
         }
         return new PeerAddress(host.strip(), node.type().udpPort(node.id()));
     }

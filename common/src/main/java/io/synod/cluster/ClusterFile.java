@@ -1,7 +1,15 @@
 package io.synod.cluster;
 
+import static io.synod.cluster.PaxosProperties.ALLOW_PLAINTEXT;
+import static io.synod.cluster.PaxosProperties.CONTINUES;
+import static io.synod.cluster.PaxosProperties.DATAGRAM_BYTES_MAX;
+import static io.synod.cluster.PaxosProperties.KEYS;
+import static io.synod.cluster.PaxosProperties.KEY_FILE;
+import static io.synod.cluster.PaxosProperties.QUORUM_PHASE1;
+import static io.synod.cluster.PaxosProperties.QUORUM_PHASE2;
+import static io.synod.cluster.PaxosProperties.VALUE_BYTES_MAX;
+
 import io.synod.client.ClientSettings;
-import io.synod.cluster.ClusterDescription.Members;
 import io.synod.learner.LearnerSettings;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.NodeId;
@@ -19,12 +27,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -50,24 +56,15 @@ public final class ClusterFile {
     /** The line that names the file of the certificates to trust. */
     public static final String CA_FILE = "synod.ca-file";
 
-    private static final String CLUSTER = "paxos.cluster.";
-    private static final String QUORUM = "paxos.quorum.";
-    private static final String CONTINUES = CLUSTER + "continues";
-    private static final String DATAGRAM_BYTES_MAX = "paxos.transport.datagram-bytes-max";
-    private static final String ALLOW_PLAINTEXT = "paxos.security.allow-plaintext";
-    private static final String KEY_FILE = "paxos.security.key-file";
-    private static final String KEYS = "paxos.security.keys";
     private static final String HTTP = "synod.http.";
     private static final String TRIMMER = "synod.trimmer";
     private static final Pattern OWN_NAMES = Pattern.compile(
             "synod\\.(trimmer|portoffset|tokenfile|cafile|http\\.(acceptor|proposer|learner|replica|client)[0-9]+)");
 
     private static final int BYTES_MAX = 1 << 20;
-    private static final Pattern SIZE = Pattern.compile("([0-9]{1,9}) *(MB|KB|B?)");
     private static final Pattern YAML_NAME = Pattern.compile(".*\\.ya?ml", Pattern.CASE_INSENSITIVE);
 
-    /** By their names in the form of {@link PropertyNames#uniform}. */
-    private final Map<String, Setting> settings = new LinkedHashMap<>();
+    private final PropertyValues values;
     private final @Nullable Path folder;
     private final ClusterAddresses addresses;
     private final Quorums quorums;
@@ -76,22 +73,16 @@ public final class ClusterFile {
     private final Map<String, PeerAddress> http = new LinkedHashMap<>();
 
     private ClusterFile(Collection<Setting> read, @Nullable Path folder) {
-        read.forEach(setting -> settings.put(PropertyNames.uniform(setting.name()), setting));
-        requireKnownNames();
+        this.values = new PropertyValues(read, true);
+        requireKnownNames(read);
         this.folder = folder;
-        this.addresses = ClusterAddresses.of(description());
-        this.quorums = addresses.quorums(number(QUORUM + "phase1"), number(QUORUM + "phase2"));
-        this.timing = ClusterTiming.of(this::property);
-        // What only services can fill in clients do without: the new log tells them.
-        boolean filledIn = settings.entrySet().stream().anyMatch(
-                each -> each.getKey().startsWith(PropertyNames.uniform(CONTINUES))
-                        && each.getValue().value().contains("${"));
-        this.continuation = filledIn ? null : continuation(list(CONTINUES));
-        settings.forEach((name, setting) -> {
-            if (name.startsWith(HTTP)) {
-                http.put(name, httpAddress(setting));
-            }
-        });
+        this.addresses = ClusterAddresses.of(values);
+        this.quorums = addresses.quorums(values.find(QUORUM_PHASE1), values.find(QUORUM_PHASE2));
+        this.timing = ClusterTiming.of(values);
+        // Clients do without a continuation that only services can fill in, since the new log tells them.
+        boolean filledIn = values.named(CONTINUES.name()).stream().anyMatch(Setting::hasPlaceholder);
+        this.continuation = filledIn ? null : continuation(values);
+        values.named(HTTP).forEach(setting -> http.put(PropertyNames.uniform(setting.name()), httpAddress(setting)));
     }
 
     /** The usual cluster at the usual ports of this host. */
@@ -148,7 +139,7 @@ public final class ClusterFile {
         List<Setting> settings = yaml ? PlainYaml.parse(text) : PropertiesText.parse(text);
         if (!settings.isEmpty() && settings.stream().noneMatch(ClusterFile::isOfCluster)) {
             throw ConfigurationException.unreadable("line " + settings.getFirst().line(),
-                    "this is no cluster file: it sets nothing that begins with " + CLUSTER + " or the like");
+                    "this is no cluster file: it sets nothing that begins with paxos.cluster. or the like");
         }
         return settings;
     }
@@ -158,8 +149,8 @@ public final class ClusterFile {
         return name.startsWith("paxos.") || name.startsWith("synod.");
     }
 
-    private void requireKnownNames() {
-        for (Setting setting : settings.values()) {
+    private static void requireKnownNames(Collection<Setting> settings) {
+        for (Setting setting : settings) {
             if (isOfCluster(setting)) {
                 String name = PropertyNames.uniform(setting.name());
                 String where = "line " + setting.line();
@@ -174,75 +165,30 @@ public final class ClusterFile {
         }
     }
 
-    private ClusterDescription description() {
-        Map<NodeType, Members> members = new EnumMap<>(NodeType.class);
-        for (NodeType type : NodeType.values()) {
-            members.put(type, new Members(list(ClusterAddresses.listProperty(type)),
-                    number(ClusterAddresses.countProperty(type))));
-        }
-        return new ClusterDescription(or(property(CLUSTER + "name"), "synod"),
-                or(property(CLUSTER + "host"), "127.0.0.1"),
-                members);
-    }
-
-    /** A list on one line, separated by commas, or one property an element. */
-    private List<String> list(String name) {
-        String line = property(name);
-        if (line != null) {
-            return line.isBlank() ? List.of() : List.of(line.split(",", -1));
-        }
-        List<String> elements = new ArrayList<>();
-        for (String element = property(name + "[0]"); element != null; element =
-                property(name + "[" + elements.size() + "]")) {
-            elements.add(element);
-        }
-        long listed =
-                settings.keySet().stream().filter(key -> key.startsWith(PropertyNames.uniform(name) + "[")).count();
-        if (listed > elements.size()) {
-            throw new ConfigurationException(name + "[" + elements.size() + "]", null,
-                    "ids start at 0 and have no gap, and a later entry of the list is there");
-        }
-        return elements;
-    }
-
     /**
      * Returns the value of a property, in whatever spelling its name stands in the file; null if it is not there.
      *
      * @throws ConfigurationException if the value is one that only a service can fill in
      */
     public @Nullable String property(String name) {
-        Setting setting = settings.get(PropertyNames.uniform(name));
-        if (setting == null) {
-            return null;
-        }
-        if (setting.value().contains("${")) {
-            throw new ConfigurationException(name, setting.value(),
-                    "only services fill in ${...}; write the value itself");
-        }
-        return setting.value();
+        return values.text(name);
     }
 
-    private static String or(@Nullable String value, String otherwise) {
-        return value == null ? otherwise : value;
+    /** Returns the values of the properties under {@code paxos}. */
+    public PropertyValues values() {
+        return values;
     }
 
     /** Returns a whole number; null if it is not set. */
     public @Nullable Integer number(String name) {
         String text = property(name);
-        if (text == null || text.isBlank()) {
-            return null;
-        }
-        try {
-            return Integer.valueOf(text.strip());
-        } catch (NumberFormatException e) {
-            throw new ConfigurationException(name, text, "must be a whole number");
-        }
+        return text == null || text.isBlank() ? null : ValueType.Whole.ANY.parse(name, text);
     }
 
     /** Returns a time; null if it is not set. */
     public @Nullable Duration time(String name) {
         String text = property(name);
-        return text == null || text.isBlank() ? null : ClusterTiming.time(name, text);
+        return text == null || text.isBlank() ? null : new ValueType.Time(true).parse(name, text);
     }
 
     private static PeerAddress httpAddress(Setting setting) {
@@ -298,12 +244,12 @@ public final class ClusterFile {
      *
      * @throws ConfigurationException if it is wrong
      */
-    public static @Nullable Continuation continuation(List<String> logs) {
-        String text = String.join(",", logs);
+    public static @Nullable Continuation continuation(PropertyValues values) {
+        String text = String.join(",", values.get(CONTINUES));
         try {
             return text.isBlank() ? null : Continuation.parse(text);
         } catch (IllegalArgumentException e) {
-            throw new ConfigurationException(CONTINUES, text,
+            throw CONTINUES.refuse(text,
                     "must be LOG:INSTANCE, as synod recover and synod restore print it");
         }
     }
@@ -322,30 +268,19 @@ public final class ClusterFile {
 
     /** The largest value to send, in bytes. Where the file has a lower limit, or one that only services can read, proposers judge. */
     private int valueBytesMax() {
-        Setting limit = settings.get(PropertyNames.uniform("paxos.limits.value-bytes-max"));
-        if (limit == null) {
-            return ProtocolLimits.VALUE_BYTES_USUAL;
-        }
-        Matcher size = SIZE.matcher(limit.value().strip().toUpperCase(Locale.ROOT));
-        if (!size.matches()) {
+        try {
+            return (int) Math.max(values.get(VALUE_BYTES_MAX), ProtocolLimits.VALUE_BYTES_USUAL);
+        } catch (ConfigurationException _) {
             return ProtocolLimits.VALUE_BYTES_MAX;
         }
-        int unit = switch (size.group(2)) {
-            case "MB" -> 1 << 20;
-            case "KB" -> 1 << 10;
-            default -> 1;
-        };
-        return Math.clamp(Long.parseLong(size.group(1)) * unit, ProtocolLimits.VALUE_BYTES_USUAL,
-                ProtocolLimits.VALUE_BYTES_MAX);
     }
 
     /** The largest datagram to send: as configured, or what the interfaces carry that a client's socket is bound to. */
     public int datagramBytesMax() {
-        Integer set = number(DATAGRAM_BYTES_MAX);
+        Integer set = values.find(DATAGRAM_BYTES_MAX);
         return set == null
                 ? DatagramSizes.of(InetAddress.ofLiteral(isLocal() ? "127.0.0.1" : anyAddress()))
-                : Ranges.within(DATAGRAM_BYTES_MAX, set, ProtocolLimits.DATAGRAM_BYTES_MIN,
-                        ProtocolLimits.DATAGRAM_BYTES_MAX);
+                : set;
     }
 
     /** Whether every node is reached through the loopback interface. */
@@ -364,7 +299,7 @@ public final class ClusterFile {
         if (isLocal() && !(ipv4 && ipv6)) {
             return ipv6 ? "::1" : "127.0.0.1";
         }
-        if (setting(KEY_FILE) == null && setting(KEYS) == null && !isTrue(setting(ALLOW_PLAINTEXT))) {
+        if (setting(KEY_FILE) == null && setting(KEYS) == null && !Boolean.TRUE.equals(setting(ALLOW_PLAINTEXT))) {
             throw ConfigurationException.unreadable("the cluster is not only on this host's loopback",
                     "datagrams would be neither encrypted nor authenticated; " + KEY_FILE
                             + " in the cluster file names the cluster's client keys, or " + ALLOW_PLAINTEXT
@@ -379,10 +314,6 @@ public final class ClusterFile {
 
     private boolean hasIpv6() {
         return addresses.addresses().values().stream().anyMatch(ClusterFile::isIpv6);
-    }
-
-    private static boolean isTrue(@Nullable String text) {
-        return text != null && List.of("true", "yes", "on", "1").contains(text.strip().toLowerCase(Locale.ROOT));
     }
 
     /**
@@ -423,11 +354,14 @@ public final class ClusterFile {
     }
 
     /** What the file says of a property, otherwise what the environment does; null if neither does. */
-    private @Nullable String setting(String property) {
-        String text = property(property);
-        String name = property.replace('.', '_').toUpperCase(Locale.ROOT);
-        String variable = text == null ? System.getenv(name.replace("-", "")) : text;
-        return variable == null ? System.getenv(name.replace('-', '_')) : variable;
+    private <T> @Nullable T setting(Property<T> property) {
+        T written = values.find(property);
+        if (written != null) {
+            return written;
+        }
+        String name = property.name().replace('.', '_').toUpperCase(Locale.ROOT);
+        String variable = System.getenv().getOrDefault(name.replace("-", ""), System.getenv(name.replace('-', '_')));
+        return variable == null ? null : PropertyValues.of(Map.of(property.name(), variable)).find(property);
     }
 
     private static boolean isIpv6(PeerAddress address) {

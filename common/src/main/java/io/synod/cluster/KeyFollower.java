@@ -61,6 +61,12 @@ public final class KeyFollower implements AutoCloseable {
         return ring;
     }
 
+    /** The id of the key that the node seals with; 0 for plain text. */
+    public int sendingId() {
+        KeyRing inUse = ring;
+        return inUse == null ? 0 : inUse.sending().id();
+    }
+
     /** Why the keys in the file are not those in use; null if they are. */
     public @Nullable String problem() {
         return problem;

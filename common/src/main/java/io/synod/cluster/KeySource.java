@@ -1,5 +1,8 @@
 package io.synod.cluster;
 
+import static io.synod.cluster.PaxosProperties.KEYS;
+import static io.synod.cluster.PaxosProperties.KEY_FILE;
+
 import io.synod.protocol.NodeType;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.KeyScope;
@@ -16,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record KeySource(@Nullable Path file, NodeType type, KeyRing ring) {
 
-    private static final String KEYS = "paxos.security.keys";
-    private static final String KEY_FILE = "paxos.security.key-file";
-
     /**
      * Reads the keys of a node.
      *
@@ -32,13 +32,13 @@ public record KeySource(@Nullable Path file, NodeType type, KeyRing ring) {
             return keys == null ? null : new KeySource(null, type, fromProperty(keys, type));
         }
         if (keys != null) {
-            throw new ConfigurationException(KEYS, "(a secret)", "set this or " + KEY_FILE + ", not both");
+            throw KEYS.refuse("(a secret)", "set this or " + KEY_FILE + ", not both");
         }
         Path file;
         try {
             file = Path.of(keyFile).toAbsolutePath();
         } catch (InvalidPathException e) {
-            throw new ConfigurationException(KEY_FILE, keyFile, "must be the path of a file");
+            throw KEY_FILE.refuse(keyFile, "must be the path of a file");
         }
         return new KeySource(file, type, read(file, type));
     }
@@ -48,18 +48,18 @@ public record KeySource(@Nullable Path file, NodeType type, KeyRing ring) {
         try {
             ring = KeyRing.parse(text);
         } catch (IllegalArgumentException e) {
-            throw new ConfigurationException(KEYS, "(a secret)", "it is no list of keys: " + e.getMessage());
+            throw KEYS.refuse("(a secret)", "it is no list of keys: " + e.getMessage());
         }
         return fit(ring, type, KEYS, "(a secret)");
     }
 
     private static KeyRing read(Path file, NodeType type) {
-        return fit(KeyFile.read(KEY_FILE, file), type, KEY_FILE, file);
+        return fit(KeyFile.read(KEY_FILE.name(), file), type, KEY_FILE, file);
     }
 
-    private static KeyRing fit(KeyRing ring, NodeType type, String property, Object value) {
+    private static KeyRing fit(KeyRing ring, NodeType type, Property<String> property, Object value) {
         if (ring.scope() == KeyScope.CLIENT && type != NodeType.CLIENT) {
-            throw new ConfigurationException(property, value,
+            throw property.refuse(value,
                     "client keys are for clients only; a node of the cluster has cluster keys");
         }
         return ring;

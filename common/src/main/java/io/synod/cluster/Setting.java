@@ -7,4 +7,10 @@ package io.synod.cluster;
  * @param value its value, without blanks at the end
  * @param line where it begins, from 1
  */
-record Setting(String name, String value, int line) {}
+record Setting(String name, String value, int line) {
+
+    /** Whether the value has a part that only a service can fill in. */
+    boolean hasPlaceholder() {
+        return value.contains("${");
+    }
+}

@@ -26,6 +26,14 @@ public class UdpTransport implements Transport {
         this.outgoing = endpoint.settings().newBatch();
     }
 
+    public UdpEndpoint endpoint() {
+        return endpoint;
+    }
+
+    public PeerDirectory peers() {
+        return peers;
+    }
+
     @Override
     public void open() throws IOException {
         endpoint.open();

@@ -8,10 +8,11 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.acceptor.AcceptorStats;
 import io.synod.acceptor.AcceptorView;
 import io.synod.acceptor.storage.AcceptorStore;
-import io.synod.observability.NodeViews;
-import io.synod.observability.RoleProbe;
+import io.synod.node.status.NodeViews;
+import io.synod.node.status.RoleProbe;
 import io.synod.storage.CommitTimes;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -97,9 +98,10 @@ final class AcceptorMetrics implements MeterBinder {
             Gauge.builder("paxos.acceptor.disk.free.min", () -> freeBytesMin).baseUnit("bytes")
                     .description("With less left it refuses new instances").register(registry);
         }
-        commitTimes.recordTo(Timer.builder("paxos.acceptor.commit")
+        Timer commits = Timer.builder("paxos.acceptor.commit")
                 .description("From the hand-over of a group commit until it is durable")
-                .serviceLevelObjectives(COMMIT_BUCKETS).register(registry));
+                .serviceLevelObjectives(COMMIT_BUCKETS).register(registry);
+        commitTimes.listen(nanos -> commits.record(nanos, TimeUnit.NANOSECONDS));
     }
 
     private static double voting(AcceptorView view) {

@@ -1,32 +1,22 @@
 package io.synod.client.service;
 
-import io.synod.client.Client;
 import io.synod.client.ClientSettings;
-import io.synod.cluster.ConfigurationException;
-import io.synod.cluster.Ranges;
-import io.synod.config.NodeDescription;
-import io.synod.config.PaxosProperties;
 import io.synod.http.ApiPageConfiguration;
 import io.synod.http.ProblemJson;
 import io.synod.http.TicketController;
 import io.synod.http.Tickets;
-import io.synod.learner.LearnerSettings;
-import io.synod.node.NodeConfiguration;
-import io.synod.node.NodeIdentity;
-import io.synod.observability.NodeViews;
-import io.synod.protocol.SessionLimits;
-import io.synod.runtime.EventLoop;
+import io.synod.node.ServerNode;
+import io.synod.service.NodeConfiguration;
 import io.synod.submission.ByteBudget;
 import io.synod.submission.ValueSubmissions;
 import java.time.Duration;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The client's role and what is around it. */
+/** The calls that submit values through a node's client, and the client's meters. */
 @Configuration(proxyBeanMethods = false)
 @Import({NodeConfiguration.class, ApiPageConfiguration.class, SubmitWebSocketConfiguration.class})
 class ClientConfiguration {
@@ -35,65 +25,18 @@ class ClientConfiguration {
     private static final Duration OUTCOME_MARGIN = Duration.ofSeconds(2);
 
     @Bean
-    ClientSettings clientSettings(NodeDescription node, PaxosProperties properties) {
-        PaxosProperties.Client client = properties.client();
-        Ranges.within("paxos.client.proposer", client.proposer(), 0, node.layout().proposers() - 1);
-        Ranges.within("paxos.client.window", client.window(), 1, SessionLimits.FLOOR.windowMax());
-        Ranges.within("paxos.client.window-bytes", client.windowBytes().toBytes(), 1, Integer.MAX_VALUE);
-        Ranges.within("paxos.client.queue-values-max", client.queueValuesMax(), 1, Integer.MAX_VALUE / 2);
-        Ranges.within("paxos.client.queue-bytes-max", client.queueBytesMax().toBytes(), 1, Integer.MAX_VALUE);
-        Ranges.positive("paxos.client.deadline", client.deadline());
-        if (client.idleAfter().isNegative()) {
-            throw new ConfigurationException(
-                    "paxos.client.idle-after", client.idleAfter(), "must be a time such as 5s, or 0 for never");
-        }
-        Ranges.positive("paxos.client.resend-min", client.resendMin());
-        if (client.resendMax().compareTo(client.resendMin()) < 0) {
-            throw new ConfigurationException(
-                    "paxos.client.resend-max",
-                    client.resendMax(),
-                    "must be paxos.client.resend-min or more, " + client.resendMin() + " here");
-        }
-        LearnerSettings learner = LearnerSettings.ofClient(node.layout(), node.quorums())
-                .withTiming(
-                        properties.timing().heartbeatInterval().toNanos(),
-                        properties.timing().learnerLease().toNanos());
-        return ClientSettings.of(node.layout(), node.quorums())
-                .withLearner(learner)
-                .withLeaderTimeoutNanos(properties.timing().leaderTimeout().toNanos())
-                .withProposer(client.proposer())
-                .withWindow(client.window(), client.windowBytes().toBytes())
-                .withQueue(client.queueValuesMax(), client.queueBytesMax().toBytes())
-                .withDatagramBytesMax(node.datagramBytesMax())
-                .withValueBytesMax(node.valueBytesMax())
-                .withDeadlineNanos(client.deadline().toNanos())
-                .withIdleNanos(client.idleAfter().isZero() ? Long.MAX_VALUE : client.idleAfter().toNanos())
-                .withResendNanos(client.resendMin().toNanos(), client.resendMax().toNanos());
+    ClientSettings clientSettings(ServerNode node) {
+        return node.client().settings();
     }
 
     @Bean
-    Client client(ClientSettings settings, NodeIdentity identity) {
-        return new Client(settings, identity.newRandom());
+    ValueSubmissions valueSubmissions(ServerNode node) {
+        return node.client().submissions();
     }
 
     @Bean
-    ValueSubmissions valueSubmissions(Client client, ObjectProvider<EventLoop> loop) {
-        return new ValueSubmissions(client, loop::getObject);
-    }
-
-    @Bean
-    ClientStatusLogger clientStatusLogger() {
-        return new ClientStatusLogger();
-    }
-
-    @Bean
-    ClientProbe clientProbe(Client client, NodeDescription node) {
-        return new ClientProbe(client, node.quorums());
-    }
-
-    @Bean
-    ClientMetrics clientMetrics(ValueSubmissions submissions, NodeViews views, ClientProbe probe) {
-        return new ClientMetrics(submissions, views, probe);
+    ClientMetrics clientMetrics(ValueSubmissions submissions, ServerNode node) {
+        return new ClientMetrics(submissions, node.views(), node.client().probe());
     }
 
     /** What bodies may take that have no outcome yet. */

@@ -6,7 +6,8 @@ import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.client.ClientStats;
 import io.synod.client.ClientView;
-import io.synod.observability.NodeViews;
+import io.synod.node.status.NodeViews;
+import io.synod.node.status.RoleProbe;
 import io.synod.submission.ValueSubmissions;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -33,9 +34,9 @@ final class ClientMetrics implements MeterBinder {
 
     private final ValueSubmissions submissions;
     private final NodeViews views;
-    private final ClientProbe probe;
+    private final RoleProbe<ClientView> probe;
 
-    ClientMetrics(ValueSubmissions submissions, NodeViews views, ClientProbe probe) {
+    ClientMetrics(ValueSubmissions submissions, NodeViews views, RoleProbe<ClientView> probe) {
         this.submissions = submissions;
         this.views = views;
         this.probe = probe;

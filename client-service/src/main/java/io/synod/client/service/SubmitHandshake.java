@@ -1,8 +1,8 @@
 package io.synod.client.service;
 
-import io.synod.http.ProblemType;
 import io.synod.http.Problems;
 import io.synod.http.WebSocketGuard;
+import io.synod.node.problem.ProblemType;
 import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,9 @@
 package io.synod.client.service;
 
+import static io.synod.cluster.PaxosProperties.ALLOWED_ORIGINS;
+
 import io.synod.client.ClientSettings;
-import io.synod.config.PaxosProperties;
+import io.synod.cluster.PropertyValues;
 import io.synod.http.ProblemJson;
 import io.synod.http.WebSocketGuard;
 import java.util.Set;
@@ -19,10 +21,10 @@ class SubmitWebSocketConfiguration implements WebSocketConfigurer {
     private final Submitters submitters;
     private final JsonMapper mapper;
     private final ClientSettings settings;
-    private final PaxosProperties properties;
+    private final PropertyValues properties;
 
     SubmitWebSocketConfiguration(Submitters submitters, JsonMapper mapper, ClientSettings settings,
-            PaxosProperties properties) {
+            PropertyValues properties) {
         this.submitters = submitters;
         this.mapper = mapper;
         this.settings = settings;
@@ -31,7 +33,7 @@ class SubmitWebSocketConfiguration implements WebSocketConfigurer {
 
     @Override
     public void registerWebSocketHandlers(WebSocketHandlerRegistry registry) {
-        Set<String> origins = Set.copyOf(properties.learner().allowedOrigins());
+        Set<String> origins = Set.copyOf(properties.get(ALLOWED_ORIGINS));
         WebSocketGuard guard = new WebSocketGuard(origins, new ProblemJson(mapper),
                 "POST /api/values submits a value", "submit");
         registry.addHandler(new SubmitWebSocketHandler(submitters, mapper, settings.valueBytesMax()),

@@ -1,13 +1,16 @@
 package io.synod.learner.service;
 
+import static io.synod.cluster.PaxosProperties.CAN_TRIM;
+import static io.synod.cluster.PaxosProperties.CLIENT_SERVICES;
+
+import io.synod.cluster.PropertyValues;
 import io.synod.cluster.ServiceCalls;
-import io.synod.config.NodeDescription;
-import io.synod.config.PaxosProperties;
 import io.synod.http.ApiPageConfiguration;
 import io.synod.http.PageHeaders;
 import io.synod.learner.service.console.ClusterController;
 import io.synod.learner.service.console.ClusterView;
-import io.synod.node.NodeIdentity;
+import io.synod.node.ServerNode;
+import io.synod.node.part.NodeDescription;
 import io.synod.observability.IdsAsText;
 import io.synod.observability.PaxosEndpoint;
 import io.synod.protocol.NodeId;
@@ -41,24 +44,23 @@ public class ConsoleConfiguration implements WebMvcConfigurer {
 
     @Bean
     ClusterController clusterController(
-            NodeDescription description,
-            NodeIdentity identity,
-            PaxosProperties properties,
+            ServerNode server,
+            PropertyValues properties,
             PaxosEndpoint endpoint,
-            Node node,
-            PeerDirectory peers,
             IdsAsText ids,
             ServiceCalls calls,
             Subscribers subscribers,
             ObjectProvider<HealthEndpoint> health) {
-        PaxosProperties.Learner learner = properties.learner();
-        NodeId self = identity.nodeId();
+        NodeDescription description = server.core().description();
+        Node node = server.core().node();
+        PeerDirectory peers = server.transport().peers();
+        NodeId self = server.core().identity().nodeId();
         ClusterView view = new ClusterView(
                 new ClusterView.Self(self, () -> ids.get().valueToTree(endpoint.paxos()), () -> isReady(health)),
                 () -> addresses(node, peers), () -> node.memberships().newest().quorums(),
-                ClientServices.parse(learner.clientServices()), calls, System::nanoTime);
+                ClientServices.parse(properties.get(CLIENT_SERVICES)), calls, System::nanoTime);
         ClusterController.Abilities abilities = new ClusterController.Abilities(
-                learner.mayTrim(), learner.clientServices().size(), subscribers.max());
+                properties.get(CAN_TRIM), properties.get(CLIENT_SERVICES).size(), subscribers.max());
         return new ClusterController(view, description.cluster().name(), () -> node.memberships().newest(),
                 self.toString(), abilities, subscribers::count);
     }

@@ -9,7 +9,9 @@ import io.synod.learner.LearnerView;
 import io.synod.learner.LearnerView.State;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.storage.LearnerStore;
-import io.synod.observability.NodeViews;
+import io.synod.node.learner.ReadPoints;
+import io.synod.node.status.NodeViews;
+import io.synod.node.status.RoleProbe;
 import io.synod.storage.CommitTimes;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -63,7 +65,7 @@ final class LearnerMetrics implements MeterBinder {
             .mapToObj(Duration::ofMillis).toArray(Duration[]::new);
 
     private final NodeViews views;
-    private final LearnerProbe probe;
+    private final RoleProbe<LearnerView> probe;
     private final DeliveredLog log;
     private final Subscribers subscribers;
     private final ReadPoints reads;
@@ -71,7 +73,7 @@ final class LearnerMetrics implements MeterBinder {
     private final LearnerStore store;
     private final long freeBytesMin;
 
-    LearnerMetrics(NodeViews views, LearnerProbe probe, DeliveredLog log, Subscribers subscribers,
+    LearnerMetrics(NodeViews views, RoleProbe<LearnerView> probe, DeliveredLog log, Subscribers subscribers,
             ReadPoints reads, CommitTimes commitTimes, LearnerStore store, long freeBytesMin) {
         this.store = store;
         this.freeBytesMin = freeBytesMin;
@@ -109,7 +111,8 @@ final class LearnerMetrics implements MeterBinder {
         Gauge.builder("paxos.learner.retained.bytes", log, DeliveredLog::retainedBytes)
                 .strongReference(true)
                 .register(registry);
-        commitTimes.recordTo(Timer.builder("paxos.learner.commit").register(registry));
+        Timer commits = Timer.builder("paxos.learner.commit").register(registry);
+        commitTimes.listen(nanos -> commits.record(nanos, TimeUnit.NANOSECONDS));
         if (store.state().directory() != null) {
             Gauge.builder("paxos.learner.disk.free", store, LearnerStore::freeBytes).baseUnit("bytes")
                     .strongReference(true).register(registry);

@@ -1,9 +1,9 @@
 package io.synod.learner.service;
 
-import io.synod.http.ProblemType;
 import io.synod.http.Problems;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.storage.RecordDamagedException;
+import io.synod.node.problem.ProblemType;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 

@@ -1,6 +1,9 @@
 package io.synod.learner.service;
 
-import io.synod.config.PaxosProperties;
+import static io.synod.cluster.PaxosProperties.ALLOWED_ORIGINS;
+import static io.synod.cluster.PaxosProperties.SUBSCRIBER_SILENCE_MAX;
+
+import io.synod.cluster.PropertyValues;
 import io.synod.http.ProblemJson;
 import io.synod.learner.log.DeliveredLog;
 import java.util.Set;
@@ -25,13 +28,13 @@ class LearnerWebSocketConfiguration implements WebSocketConfigurer {
 
     private final ValuesWebSocketHandler handler;
     private final ValuesHandshake handshake;
-    private final PaxosProperties properties;
+    private final PropertyValues properties;
 
     LearnerWebSocketConfiguration(
-            DeliveredLog log, JsonMapper mapper, Subscribers subscribers, PaxosProperties properties) {
+            DeliveredLog log, JsonMapper mapper, Subscribers subscribers, PropertyValues properties) {
         this.handler = new ValuesWebSocketHandler(log, new ValueJson(mapper), subscribers,
-                properties.learner().subscriberSilenceMax().toNanos());
-        this.handshake = new ValuesHandshake(log, subscribers, Set.copyOf(properties.learner().allowedOrigins()),
+                properties.get(SUBSCRIBER_SILENCE_MAX).toNanos());
+        this.handshake = new ValuesHandshake(log, subscribers, Set.copyOf(properties.get(ALLOWED_ORIGINS)),
                 new ProblemJson(mapper));
         this.properties = properties;
     }
@@ -48,6 +51,6 @@ class LearnerWebSocketConfiguration implements WebSocketConfigurer {
     public void registerWebSocketHandlers(WebSocketHandlerRegistry registry) {
         registry.addHandler(handler, "/ws/values")
                 .addInterceptors(handshake)
-                .setAllowedOrigins(properties.learner().allowedOrigins().toArray(String[]::new));
+                .setAllowedOrigins(properties.get(ALLOWED_ORIGINS).toArray(String[]::new));
     }
 }

@@ -1,7 +1,7 @@
 package io.synod.learner.service;
 
 import io.synod.learner.log.DeliveredLog;
-import io.synod.learner.log.Position;
+import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.protocol.SessionId;
 import java.util.Arrays;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class ReadParameters {
 
     /** What {@link #start} understands. */
-    static final String FROM_ALLOWED = Position.ALLOWED + ", or earliest, or latest";
+    static final String FROM_ALLOWED = LogPosition.ALLOWED + ", or earliest, or latest";
 
     private final Map<String, String[]> given;
 
@@ -50,10 +50,10 @@ final class ReadParameters {
     Start start(DeliveredLog log, String otherwise) {
         String from = text("from");
         return switch (from == null ? otherwise : from) {
-            case "earliest" -> new Start(Position.atStartOf(log.first()), true);
-            case "latest" -> new Start(Position.atStartOf(log.last() + 1), false);
+            case "earliest" -> new Start(LogPosition.atStartOf(log.first()), true);
+            case "latest" -> new Start(LogPosition.atStartOf(log.last() + 1), false);
             case String named -> {
-                Position position = Position.parse(named);
+                LogPosition position = LogPosition.parse(named);
                 if (position == null) {
                     throw new BadParameterException("from", named, FROM_ALLOWED);
                 }
@@ -122,15 +122,15 @@ final class ReadParameters {
      * @param position the position
      * @param earliest whether it was asked for as the earliest: if that goes before it is read, the next is the earliest
      */
-    record Start(Position position, boolean earliest) {
+    record Start(LogPosition position, boolean earliest) {
 
         /**
          * Reads from the start on.
          *
          * @throws PositionGoneException if the position is not retained any more
          */
-        Position read(DeliveredLog log, int valuesMax, long bytesMax, DeliveredLog.ValueConsumer consumer) {
-            Position from = position;
+        LogPosition read(DeliveredLog log, int valuesMax, long bytesMax, DeliveredLog.ValueConsumer consumer) {
+            LogPosition from = position;
             while (true) {
                 try {
                     return log.read(from, valuesMax, bytesMax, consumer);
@@ -138,7 +138,7 @@ final class ReadParameters {
                     if (!earliest) {
                         throw e;
                     }
-                    from = Position.atStartOf(log.first());
+                    from = LogPosition.atStartOf(log.first());
                 }
             }
         }

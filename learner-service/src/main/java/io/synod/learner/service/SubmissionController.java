@@ -2,8 +2,8 @@ package io.synod.learner.service;
 
 import io.synod.cluster.ServiceCalls;
 import io.synod.http.IdempotencyKeyHeader;
-import io.synod.http.ProblemType;
 import io.synod.http.Problems;
+import io.synod.node.problem.ProblemType;
 import io.synod.udp.PeerAddress;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;

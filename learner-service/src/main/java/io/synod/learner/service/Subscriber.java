@@ -2,8 +2,8 @@ package io.synod.learner.service;
 
 import io.synod.http.EndingWebSocket;
 import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.LogWatch;
-import io.synod.learner.log.Position;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.storage.RecordDamagedException;
 import io.synod.protocol.Bytes;
@@ -150,7 +150,7 @@ final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSocket {
 
     private SubscriptionEnd follow() throws InterruptedException, IOException {
         boolean begun = false;
-        Position position = subscription.start().position();
+        LogPosition position = subscription.start().position();
         while (!follower.isReleased()) {
             if (!socket.isOpen()) {
                 return SubscriptionEnd.Kind.DISCONNECTED.end();
@@ -194,7 +194,7 @@ final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSocket {
                 return SubscriptionEnd.Kind.LEARNER_STOPPED.end(why);
             }
             instance = NOT_BEHIND;
-            Position next = follower.await(position, looksSoon ? PAUSED_NANOS : PING_NANOS);
+            LogPosition next = follower.await(position, looksSoon ? PAUSED_NANOS : PING_NANOS);
             String paused = delivered.paused();
             if (next == null && paused != null && !follower.isReleased()) {
                 return SubscriptionEnd.Kind.PAUSED.end(paused);

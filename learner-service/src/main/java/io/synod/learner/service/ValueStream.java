@@ -1,13 +1,14 @@
 package io.synod.learner.service;
 
 import io.synod.http.ProblemJson;
-import io.synod.http.ProblemType;
 import io.synod.http.Problems;
 import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.LogWatch;
-import io.synod.learner.log.Position;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.storage.RecordDamagedException;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
 import jakarta.servlet.http.HttpServletResponse;
@@ -19,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
-import org.springframework.web.ErrorResponseException;
 
 /**
  * Writes a range of the delivered log, or the log as it grows, as lines of JSON, one a value. It writes on the request's
@@ -84,11 +84,11 @@ final class ValueStream {
      * Writes a range.
      *
      * @throws PositionGoneException if it begins before what is retained
-     * @throws ErrorResponseException if there is no place for another reader
+     * @throws ProblemException if there is no place for another reader
      */
     void write(Range range, HttpServletResponse response) throws IOException, InterruptedException {
         if (!subscribers.enter()) {
-            throw Problems.error(HttpStatus.TOO_MANY_REQUESTS, ProblemType.OVERLOADED, "there are " + subscribers.max()
+            throw ProblemException.overloaded("there are " + subscribers.max()
                     + " subscribers, and no more are taken (paxos.learner.subscribers-max)");
         }
         try (LogWatch.Follower follower = subscribers.watch().follow(range.client())) {
@@ -115,14 +115,14 @@ final class ValueStream {
         }
 
         void write(LogWatch.Follower follower) throws IOException, InterruptedException {
-            Position position = range.start().read(log, VALUES_A_READ, BYTES_A_READ, this);
+            LogPosition position = range.start().read(log, VALUES_A_READ, BYTES_A_READ, this);
             String end = null;
             while (left > 0 && position.instance() <= range.to() && end == null) {
                 if (position.instance() <= log.last()) {
                     LogWatch.letOthersRead();
                 } else {
                     out().flush();
-                    Position more =
+                    LogPosition more =
                             follower.await(position, log.paused() == null ? IDLE_NANOS : Subscriber.PAUSED_NANOS);
                     end = ended(follower);
                     String paused = log.paused();

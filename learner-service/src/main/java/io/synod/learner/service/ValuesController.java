@@ -1,11 +1,11 @@
 package io.synod.learner.service;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.synod.http.ProblemType;
-import io.synod.http.Problems;
 import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.LogWatch;
-import io.synod.learner.log.Position;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
 import jakarta.servlet.http.HttpServletRequest;
@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -100,11 +99,9 @@ final class ValuesController {
         return page;
     }
 
-    private void requireSameLog(@Nullable String logId, Position position) {
+    private void requireSameLog(@Nullable String logId, LogPosition position) {
         if (log.isOther(logId, position)) {
-            throw Problems.error(
-                    HttpStatus.CONFLICT,
-                    ProblemType.OTHER_LOG,
+            throw ProblemException.conflict(ProblemType.OTHER_LOG,
                     "this learner delivers log " + log.logId() + ", the position is one of log " + logId);
         }
     }
@@ -112,7 +109,7 @@ final class ValuesController {
     private Page page(Reader reader, long waitNanos, HttpServletRequest request) throws InterruptedException {
         long deadline = System.nanoTime() + waitNanos;
         enter(request);
-        Position next = reader.read(null);
+        LogPosition next = reader.read(null);
         if (reader.foundNothing() && waitNanos > 0) {
             try (LogWatch.Follower follower = watch.follow(reader.client)) {
                 // What came before it followed.
@@ -120,7 +117,7 @@ final class ValuesController {
                 // Instances that deliver nothing are passed by without an answer.
                 while (reader.foundNothing()) {
                     pages.leave(request);
-                    Position more = follower.await(next, deadline - System.nanoTime());
+                    LogPosition more = follower.await(next, deadline - System.nanoTime());
                     if (more == null) {
                         break;
                     }
@@ -136,10 +133,7 @@ final class ValuesController {
 
     private void enter(HttpServletRequest request) throws InterruptedException {
         if (!pages.enter(request)) {
-            throw Problems.error(
-                    HttpStatus.TOO_MANY_REQUESTS,
-                    ProblemType.OVERLOADED,
-                    "too many pages are being read at this learner; try again later");
+            throw ProblemException.overloaded("too many pages are being read at this learner; try again later");
         }
     }
 
@@ -169,9 +163,9 @@ final class ValuesController {
          *
          * @return where to continue
          */
-        Position read(@Nullable Position from) {
+        LogPosition read(@Nullable LogPosition from) {
             int valuesMax = client == null ? limit : VALUES_A_SCAN;
-            Position next = from == null
+            LogPosition next = from == null
                     ? start.read(log, valuesMax, PAGE_BYTES_MAX, this::add)
                     : log.read(from, valuesMax, PAGE_BYTES_MAX, this::add);
             for (int reads = 1; values.isEmpty() && next.instance() <= log.last(); reads++) {
@@ -186,7 +180,7 @@ final class ValuesController {
             }
             // More was looked at than there is room for.
             DeliveredValue last = values.getLast();
-            return new Position(last.instance(), last.index() + 1);
+            return new LogPosition(last.instance(), last.index() + 1);
         }
 
         private void add(long instance, int index, SessionId session, long number, Bytes value) {

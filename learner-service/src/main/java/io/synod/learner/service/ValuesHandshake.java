@@ -1,10 +1,10 @@
 package io.synod.learner.service;
 
 import io.synod.http.ProblemJson;
-import io.synod.http.ProblemType;
 import io.synod.http.Problems;
 import io.synod.http.WebSocketGuard;
 import io.synod.learner.log.DeliveredLog;
+import io.synod.node.problem.ProblemType;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;

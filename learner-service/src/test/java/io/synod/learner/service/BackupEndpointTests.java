@@ -6,13 +6,14 @@ import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.StoreDamage;
 import io.synod.learner.log.DeliveredLog;
-import io.synod.learner.service.BackupEndpoint.Backup;
-import io.synod.learner.service.BackupEndpoint.BackupFile;
 import io.synod.learner.storage.CheckpointStore;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.DurableLearnerStore;
 import io.synod.learner.storage.Retention;
 import io.synod.learner.storage.StoreReports;
+import io.synod.node.learner.Backups;
+import io.synod.node.learner.Backups.Backup;
+import io.synod.node.learner.Backups.BackupFile;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
@@ -89,7 +90,7 @@ class BackupEndpointTests {
                 new ByteArrayInputStream(new byte[100]));
 
         log.nameLog(LOG);
-        endpoint = new BackupEndpoint("orders", 0, directory, log, store, new Checkpoints(checkpoints));
+        endpoint = new BackupEndpoint(new Backups("orders", 0, directory, log, store, new Checkpoints(checkpoints)));
     }
 
     @AfterEach
@@ -166,7 +167,7 @@ class BackupEndpointTests {
         try (RandomAccessFile file = new RandomAccessFile(checkpoint.toFile(), "rw")) {
             file.setLength(file.length() + 1);
             assertThat(endpoint.begin(null, null).getStatus()).isEqualTo(409);
-            file.setLength(BackupEndpoint.UNNAMED_READ_BYTES_MAX + 1);
+            file.setLength(Backups.UNNAMED_READ_BYTES_MAX + 1);
         }
 
         assertThat(endpoint.begin(null, null).getBody()).isInstanceOfSatisfying(Backup.class,

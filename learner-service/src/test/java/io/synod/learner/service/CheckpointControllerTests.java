@@ -12,7 +12,6 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import io.synod.http.ProblemAdvice;
 import io.synod.learner.Delivered;
 import io.synod.learner.log.DeliveredLog;
-import io.synod.learner.service.checkpoint.CheckpointController;
 import io.synod.learner.storage.Checkpoint;
 import io.synod.learner.storage.CheckpointStore;
 import io.synod.learner.storage.Checkpoints;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.synod.learner.Learner;
 import io.synod.learner.LearnerView;
 import io.synod.learner.log.DeliveredLog;
+import io.synod.node.learner.LearnerPart;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
@@ -52,7 +53,7 @@ class LearnersDifferTests {
     }
 
     private static void deliver(ConfigurableApplicationContext service, NodeId from, Message message) {
-        Learner learner = service.getBean(Learner.class);
+        Learner learner = service.getBean(LearnerPart.class).role();
         service.getBean(EventLoop.class).call((nowNanos, effects) -> {
             learner.onMessage(new Sender(from, 1_000 + from.id()), message, nowNanos, effects);
             return true;
@@ -68,7 +69,7 @@ class LearnersDifferTests {
     }
 
     private static LearnerView view(ConfigurableApplicationContext service) {
-        Learner learner = service.getBean(Learner.class);
+        Learner learner = service.getBean(LearnerPart.class).role();
         return service.getBean(EventLoop.class).call((nowNanos, _) -> learner.view(nowNanos),
                 TimeUnit.SECONDS.toNanos(10));
     }

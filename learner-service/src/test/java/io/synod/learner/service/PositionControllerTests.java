@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.synod.learner.Learner;
 import io.synod.learner.log.DeliveredLog;
+import io.synod.node.learner.LearnerPart;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
@@ -58,7 +59,7 @@ class PositionControllerTests {
     }
 
     private void say(int acceptor, Message message) {
-        Learner learner = service.getBean(Learner.class);
+        Learner learner = service.getBean(LearnerPart.class).role();
         service.getBean(EventLoop.class).call((nowNanos, effects) -> {
             learner.onMessage(new Sender(LAYOUT.acceptor(acceptor), 1_000 + acceptor), message, nowNanos, effects);
             return true;
@@ -87,12 +88,12 @@ class PositionControllerTests {
 
     /** Asks for a read of its own, and returns the number of its question: what comes later waits for the next. */
     private long ask() {
-        Learner learner = service.getBean(Learner.class);
+        Learner learner = service.getBean(LearnerPart.class).role();
         return service.getBean(EventLoop.class).call((_, _) -> learner.askReadPoint(), TimeUnit.SECONDS.toNanos(10));
     }
 
     private long questions() {
-        Learner learner = service.getBean(Learner.class);
+        Learner learner = service.getBean(LearnerPart.class).role();
         return service.getBean(EventLoop.class).call((nowNanos, _) -> learner.view(nowNanos).counters().readQuestions(),
                 TimeUnit.SECONDS.toNanos(10));
     }

@@ -1,194 +1,32 @@
 package io.synod.proposer.service;
 
 import io.synod.http.AuditLog;
-import io.synod.http.ProblemType;
 import io.synod.http.Problems;
-import io.synod.proposer.MembersView;
-import io.synod.proposer.Proposer;
-import io.synod.protocol.NodeId;
-import io.synod.protocol.Quorums;
-import io.synod.protocol.membership.Member;
-import io.synod.protocol.membership.Membership;
-import io.synod.protocol.membership.MembershipChange;
-import io.synod.protocol.membership.MembershipChange.Place;
-import io.synod.protocol.membership.MembershipChange.RefusedException;
-import io.synod.protocol.membership.Memberships;
-import io.synod.runtime.EventLoop;
-import io.synod.runtime.LoopUnavailableException;
-import io.synod.runtime.Node;
-import io.synod.udp.PeerAddress;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import io.synod.node.proposer.MemberCalls;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
-import org.springframework.http.ProblemDetail;
-import org.springframework.util.MimeType;
 
-/**
- * {@code GET /actuator/members}: who belongs to the cluster, and how a change stands. {@code POST} has the proposer that leads make one, with
- * {@code "put"}, nodes as {@code acceptor-3=HOST:PORT} with commas between them, and {@code "remove"}, nodes as {@code acceptor-1}; {@code
- * "phase1"} and {@code "phase2"} say how many make a quorum then, by default a majority where it was one; {@code "level"} raises the
- * protocol level, which every member must speak. It answers when the change is
- * proposed; it is complete when {@code GET} shows its number and waits for nothing.
- */
+/** {@code /actuator/members}: {@code GET} tells who belongs to the cluster, and {@code POST} changes that ({@link MemberCalls}). */
 @Endpoint(id = "members")
 public final class MembersEndpoint {
 
-    private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
-    /** How long a node that was just started may take to be heard. */
-    private static final long HEAR_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
-    private static final long LOOK_MILLIS = 50;
-    private static final MimeType PROBLEM = MediaType.APPLICATION_PROBLEM_JSON;
+    private final MemberCalls calls;
 
-    /**
-     * A member.
-     *
-     * @param address where its datagrams go; null where each node goes by its own list
-     * @param storageId of an acceptor, its store
-     */
-    public record One(String node, @Nullable String address, @Nullable String storageId) {}
-
-    /**
-     * Who belongs to the cluster.
-     *
-     * @param number counts the memberships of the log; 0 before it is formed
-     * @param level the protocol level that they speak
-     * @param start the first instance that they decide
-     * @param trimQuorum how many learners must hold what is trimmed
-     * @param leads whether this proposer leads, so that it can be asked for a change
-     * @param leader the id of the proposer that leads as far as it knows; -1 for none
-     * @param waitsFor what must happen before another change, and before those that leave may be switched off; null for nothing
-     * @param leaving members before the last change, and not since
-     */
-    public record Members(int number, int level, long start, Quorums quorums, int trimQuorum, List<One> acceptors,
-            List<One> proposers, List<One> learners, boolean leads, int leader, @Nullable String waitsFor,
-            List<String> leaving) {}
-
-    /** @param number that of the membership which was proposed */
-    public record Proposed(int number) {}
-
-    private record Attempt(int number, @Nullable RefusedException refused) {}
-
-    private final EventLoop loop;
-    private final Node node;
-    private final Proposer proposer;
-
-    MembersEndpoint(EventLoop loop, Node node, Proposer proposer) {
-        this.loop = loop;
-        this.node = node;
-        this.proposer = proposer;
+    MembersEndpoint(MemberCalls calls) {
+        this.calls = calls;
     }
 
-    /** Tells who belongs to the cluster. */
     @ReadOperation
     public WebEndpointResponse<Object> members() {
-        try {
-            return new WebEndpointResponse<>(
-                    shown(loop.call((nowNanos, _) -> proposer.members(nowNanos), ANSWER_NANOS_MAX)));
-        } catch (LoopUnavailableException e) {
-            return problem(HttpStatus.SERVICE_UNAVAILABLE, ProblemType.UNAVAILABLE, String.valueOf(e.getMessage()));
-        }
+        return Problems.answer(calls::members);
     }
 
-    /** Changes who does. */
     @WriteOperation
     public WebEndpointResponse<Object> change(@Nullable String put, @Nullable String remove, @Nullable Integer phase1,
-            @Nullable Integer phase2, @Nullable Integer level) throws InterruptedException {
-        if (level != null && !node.settings().levels().speaks(level)) {
-            return problem(HttpStatus.CONFLICT, ProblemType.MEMBERS_STAY, node.settings().nodeId() + " speaks "
-                    + node.settings().levels().inWords() + ", and no protocol level " + level);
-        }
-        MembershipChange change;
-        try {
-            change = new MembershipChange(places(put), nodes(remove), phase1, phase2, level);
-        } catch (IllegalArgumentException e) {
-            return problem(HttpStatus.BAD_REQUEST, ProblemType.BAD_REQUEST, String.valueOf(e.getMessage()));
-        }
-        AuditLog.what("put=" + change.put().stream().map(place -> place.node() + "=" + place.address()).toList()
-                + " remove=" + change.removed() + (level == null ? "" : " level=" + level));
-        try {
-            Attempt attempt = attempt(change);
-            RefusedException refused = attempt.refused();
-            return refused == null
-                    ? new WebEndpointResponse<>(new Proposed(attempt.number()))
-                    : problem(HttpStatus.CONFLICT, ProblemType.MEMBERS_STAY, String.valueOf(refused.getMessage()));
-        } catch (LoopUnavailableException e) {
-            return problem(HttpStatus.SERVICE_UNAVAILABLE, ProblemType.UNAVAILABLE, String.valueOf(e.getMessage()));
-        }
-    }
-
-    /** Proposes it, again and again while a node that must be heard has not answered. */
-    private Attempt attempt(MembershipChange change) throws InterruptedException {
-        long endNanos = System.nanoTime() + HEAR_NANOS_MAX;
-        List<NodeId> notMoved = loop.call((nowNanos, _) -> proposer.notMoved(change.put(), nowNanos), ANSWER_NANOS_MAX);
-        if (!notMoved.isEmpty()) {
-            return new Attempt(0, new RefusedException(notMoved.getFirst()
-                    + " runs where it is: stop it there, and start it at the new address first"));
-        }
-        while (true) {
-            boolean isLast = System.nanoTime() - endNanos > 0;
-            Attempt attempt = loop.call((nowNanos, _) -> {
-                change.put().stream().filter(place -> !place.address().isEmpty())
-                        .forEach(place -> node.expect(place.node(), place.address()));
-                try {
-                    return new Attempt(proposer.change(change, Memberships.ALPHA, nowNanos), null);
-                } catch (RefusedException e) {
-                    if (!e.isPassing() || isLast) {
-                        Membership present = proposer.members(nowNanos).members();
-                        change.put().forEach(place -> node.expect(place.node(), present.addressOf(place.node())));
-                        proposer.forgetProbes();
-                    }
-                    return new Attempt(0, e);
-                }
-            }, ANSWER_NANOS_MAX);
-            if (attempt.refused() == null || !attempt.refused().isPassing() || isLast) {
-                return attempt;
-            }
-            TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-        }
-    }
-
-    private static List<Place> places(@Nullable String text) {
-        List<Place> places = new ArrayList<>();
-        for (String one : named(text)) {
-            int equals = one.indexOf('=');
-            String address = equals < 0 ? "" : PeerAddress.parse(one.substring(equals + 1).strip()).toString();
-            places.add(new Place(NodeId.parse(equals < 0 ? one : one.substring(0, equals)), address, ""));
-        }
-        return places;
-    }
-
-    private static List<NodeId> nodes(@Nullable String text) {
-        return named(text).stream().map(NodeId::parse).toList();
-    }
-
-    private static List<String> named(@Nullable String text) {
-        return text == null || text.isBlank() ? List.of() : List.of(text.split(",", -1));
-    }
-
-    private static Members shown(MembersView view) {
-        var members = view.members();
-        var layout = members.layout();
-        return new Members(members.number(), members.level(), view.start(), members.quorums(), members.trimQuorum(),
-                members.acceptors().stream().map(member -> one(layout.acceptor(member.id()), member)).toList(),
-                members.proposers().stream().map(member -> one(layout.proposer(member.id()), member)).toList(),
-                members.learners().stream().map(member -> one(layout.learner(member.id()), member)).toList(),
-                view.leads(), view.leaderId(), view.waitsFor(), view.leaving().stream().map(NodeId::toString).toList());
-    }
-
-    private static One one(NodeId node, Member member) {
-        return new One(node.toString(), member.address().isEmpty() ? null : member.address(),
-                member.storageId().isKnown() ? member.storageId().toString() : null);
-    }
-
-    private static WebEndpointResponse<Object> problem(HttpStatus status, ProblemType type, String detail) {
-        ProblemDetail body = Problems.of(status, type, detail);
-        return new WebEndpointResponse<>(body, status.value(), PROBLEM);
+            @Nullable Integer phase2, @Nullable Integer level) {
+        return Problems.answer(() -> calls.change(put, remove, phase1, phase2, level, AuditLog::what));
     }
 }

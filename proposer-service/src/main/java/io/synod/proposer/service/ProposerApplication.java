@@ -1,7 +1,7 @@
 package io.synod.proposer.service;
 
 import io.synod.config.ServiceRunner;
-import io.synod.node.NodeConfiguration;
+import io.synod.service.NodeConfiguration;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Import;

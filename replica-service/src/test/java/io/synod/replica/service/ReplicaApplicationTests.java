@@ -5,9 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.synod.acceptor.AcceptorView;
 import io.synod.learner.LearnerView;
-import io.synod.observability.NodeViews;
+import io.synod.node.ServerNode;
+import io.synod.node.status.NodeViews;
+import io.synod.node.status.StoreProbe;
 import io.synod.observability.PaxosEndpoint;
-import io.synod.observability.StoreProbe;
 import io.synod.proposer.ProposerView;
 import io.synod.protocol.RoleType;
 import io.synod.runtime.EventLoop;
@@ -148,7 +149,7 @@ class ReplicaApplicationTests {
     }
 
     private static NodeViews views(ConfigurableApplicationContext replica) {
-        return replica.getBean(NodeViews.class);
+        return replica.getBean(ServerNode.class).views();
     }
 
     private static <V> V view(ConfigurableApplicationContext replica, RoleType role, Class<V> type) {

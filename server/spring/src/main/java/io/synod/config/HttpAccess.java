@@ -1,5 +1,7 @@
 package io.synod.config;
 
+import io.synod.cluster.PropertyValues;
+import io.synod.node.part.HttpTokens;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -15,8 +17,8 @@ import org.springframework.core.env.Environment;
 public record HttpAccess(boolean tokens, boolean loopback, boolean tls) {
 
     /** As configured. */
-    public static HttpAccess of(Environment environment, PaxosProperties.Security security) {
-        return new HttpAccess(HttpTokens.inForce(security),
+    public static HttpAccess of(Environment environment, PropertyValues properties) {
+        return new HttpAccess(HttpTokens.inForce(properties),
                 isLoopback(environment.getProperty("server.address", "")),
                 environment.getProperty("server.ssl.enabled", Boolean.class, true)
                         && (environment.containsProperty("server.ssl.bundle")

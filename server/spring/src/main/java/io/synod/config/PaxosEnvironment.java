@@ -1,10 +1,21 @@
 package io.synod.config;
 
+import static io.synod.cluster.PaxosProperties.ALLOW_OPEN_HTTP;
+import static io.synod.cluster.PaxosProperties.VERBOSITY;
+
 import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.PaxosProperties;
+import io.synod.cluster.Property;
+import io.synod.cluster.PropertyValues;
+import io.synod.cluster.ValueType;
+import io.synod.node.part.HttpTokens;
+import io.synod.node.part.NodeDescription;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -15,7 +26,7 @@ import org.springframework.core.env.MapPropertySource;
  * Checks the configuration before anything is built from it, and adds what follows from role, id and verbosity: the
  * HTTP port and the log levels. It takes effect where {@code paxos.role} is set.
  */
-final class PaxosEnvironment implements EnvironmentPostProcessor, Ordered {
+public final class PaxosEnvironment implements EnvironmentPostProcessor, Ordered {
 
     /** After the files are read, which is done ten above the lowest. */
     @Override
@@ -29,17 +40,17 @@ final class PaxosEnvironment implements EnvironmentPostProcessor, Ordered {
         if (!environment.containsProperty("paxos.role")) {
             return;
         }
-        PaxosProperties properties = bind(environment);
+        PropertyValues properties = bind(environment);
         NodeDescription node = NodeDescription.of(properties);
-        requireHttpGuarded(environment, "server.address", properties.security());
-        requireHttpGuarded(environment, "management.server.address", properties.security());
+        requireHttpGuarded(environment, "server.address", properties);
+        requireHttpGuarded(environment, "management.server.address", properties);
         requireOneHttpPort(environment);
-        HttpTokens.read(properties.security());
+        HttpTokens.read(properties);
         Map<String, Object> derived = new LinkedHashMap<>();
         derived.put("management.endpoint.health.show-details",
-                HttpTokens.inForce(properties.security()) ? "when-authorized" : "always");
+                HttpTokens.inForce(properties) ? "when-authorized" : "always");
         derived.put("server.port", node.role().httpPort(node.id()));
-        properties.log().verbosity().levels()
+        LogLevels.of(properties.get(VERBOSITY))
                 .forEach((logger, level) -> derived.put("logging.level." + logger, level));
         environment.getPropertySources().addLast(new MapPropertySource("paxosDerived", derived));
     }
@@ -49,9 +60,9 @@ final class PaxosEnvironment implements EnvironmentPostProcessor, Ordered {
      * unless it asks for tokens. What is not set is the loopback, by the defaults that all services share.
      */
     private static void requireHttpGuarded(Environment environment, String property,
-            PaxosProperties.Security security) {
+            PropertyValues properties) {
         String address = environment.getProperty(property);
-        if (!security.allowOpenHttp() && !HttpTokens.inForce(security) && address != null
+        if (!properties.get(ALLOW_OPEN_HTTP) && !HttpTokens.inForce(properties) && address != null
                 && !HttpAccess.isLoopback(address)) {
             throw new ConfigurationException(property, address,
                     "without tokens it must be the loopback, such as 127.0.0.1; with paxos.security.tokens or"
@@ -69,7 +80,20 @@ final class PaxosEnvironment implements EnvironmentPostProcessor, Ordered {
         }
     }
 
-    static PaxosProperties bind(Environment environment) {
-        return Binder.get(environment).bindOrCreate("paxos", PaxosProperties.class);
+    /** Returns the properties under {@code paxos} as Spring finds them in all of its sources, with placeholders filled in. */
+    public static PropertyValues bind(Environment environment) {
+        Binder binder = Binder.get(environment);
+        Map<String, String> found = new LinkedHashMap<>();
+        for (Property<?> property : PaxosProperties.all()) {
+            if (property.type() instanceof ValueType.TextList) {
+                List<String> elements = binder.bind(property.name(), Bindable.listOf(String.class)).orElse(List.of());
+                for (int i = 0; i < elements.size(); i++) {
+                    found.put(property + "[" + i + "]", elements.get(i));
+                }
+            } else {
+                binder.bind(property.name(), String.class).ifBound(text -> found.put(property.name(), text));
+            }
+        }
+        return PropertyValues.of(found);
     }
 }

@@ -1,7 +1,12 @@
 package io.synod.config;
 
+import static io.synod.cluster.PaxosProperties.ID;
+import static io.synod.cluster.PaxosProperties.PORT;
+import static io.synod.cluster.PaxosProperties.ROLE;
+
 import io.synod.cluster.ClusterAddresses;
 import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.PropertyValues;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.runtime.StoreUnusableException;
@@ -75,11 +80,11 @@ final class StartFailureReporter implements SpringBootExceptionReporter {
         if (context == null) {
             return String.valueOf(udp.getMessage());
         }
-        PaxosProperties properties = PaxosEnvironment.bind(context.getEnvironment());
-        boolean isOwn = properties.requiredRole() != NodeType.CLIENT && properties.transport().port() == null;
-        String property = isOwn
-                ? ClusterAddresses.property(NodeId.of(properties.requiredRole(), properties.id()))
-                : "paxos.transport.port";
+        PropertyValues properties = PaxosEnvironment.bind(context.getEnvironment());
+        NodeType role = properties.find(ROLE);
+        String property = role != null && role != NodeType.CLIENT && properties.find(PORT) == null
+                ? ClusterAddresses.property(NodeId.of(role, properties.get(ID)))
+                : PORT.name();
         int port = udp.bind().getPort();
         boolean taken = String.valueOf(udp.getMessage()).contains("in use");
         return property + " says UDP port '" + port + "', and " + (taken
@@ -105,29 +110,6 @@ final class StartFailureReporter implements SpringBootExceptionReporter {
             return first.getName() + " is '" + first.getValue()
                     + "'; ids start at 0 and have no gap, and an earlier entry of the list is missing";
         }
-        ConfigurationProperty property = bind.getProperty();
-        return (property == null
-                ? bind.getName().toString()
-                : bind.getName() + " is '" + property.getValue() + "'") + "; " + wanted(bind, root);
-    }
-
-    private static String wanted(org.springframework.boot.context.properties.bind.BindException bind,
-            Throwable root) {
-        Class<?> type = bind.getTarget().getType().resolve();
-        if (type != null && type.isEnum()) {
-            List<String> names = new ArrayList<>();
-            for (Object constant : type.getEnumConstants()) {
-                names.add(constant.toString().toLowerCase(java.util.Locale.ROOT));
-            }
-            return "must be one of " + String.join(", ", names);
-        }
-        String what = type == null ? "another kind of value" : switch (type.getSimpleName()) {
-            case "int", "Integer", "long", "Long" -> "a whole number";
-            case "Duration" -> "a time, such as 50ms or 3s";
-            case "DataSize" -> "a size, such as 1MB or 65536B";
-            case "boolean", "Boolean" -> "true or false";
-            default -> "a " + type.getSimpleName() + " (" + root.getMessage() + ")";
-        };
-        return "must be " + what;
+        return bind.getName() + " cannot be read: " + root.getMessage();
     }
 }

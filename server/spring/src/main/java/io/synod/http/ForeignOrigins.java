@@ -1,5 +1,6 @@
 package io.synod.http;
 
+import io.synod.node.problem.ProblemType;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;

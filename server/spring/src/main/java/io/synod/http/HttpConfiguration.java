@@ -1,11 +1,16 @@
 package io.synod.http;
 
+import static io.synod.cluster.PaxosProperties.ALLOWED_ORIGINS;
+import static io.synod.cluster.PaxosProperties.CLIENT_SERVICES;
+import static io.synod.cluster.PaxosProperties.HTTP_BUNDLE;
+import static io.synod.cluster.PaxosProperties.LEARNER_PEERS;
+
 import io.synod.cluster.ClusterAddresses;
-import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.PropertyValues;
 import io.synod.cluster.ServiceCalls;
 import io.synod.config.HttpAccess;
-import io.synod.config.HttpTokens;
-import io.synod.config.PaxosProperties;
+import io.synod.config.PaxosEnvironment;
+import io.synod.node.part.HttpTokens;
 import io.synod.udp.PeerAddress;
 import jakarta.servlet.DispatcherType;
 import java.net.URI;
@@ -18,7 +23,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.ssl.NoSuchSslBundleException;
@@ -56,13 +60,12 @@ public class HttpConfiguration {
     static final int TOKENS_ORDER = AUDIT_ORDER + 3;
 
     static HttpAccess access(Environment environment) {
-        return HttpAccess.of(environment, Binder.get(environment).bindOrCreate("paxos.security",
-                PaxosProperties.Security.class));
+        return HttpAccess.of(environment, PaxosEnvironment.bind(environment));
     }
 
     @Bean
-    HttpAccess httpAccess(Environment environment) {
-        return access(environment);
+    HttpAccess httpAccess(Environment environment, PropertyValues properties) {
+        return HttpAccess.of(environment, properties);
     }
 
     @Bean
@@ -76,9 +79,9 @@ public class HttpConfiguration {
     }
 
     @Bean
-    ServiceCalls serviceCalls(PaxosProperties properties, ObjectProvider<SslBundles> bundles) {
-        String bundle = properties.security().httpBundle();
-        return new ServiceCalls(HttpTokens.ownFile(properties.security()),
+    ServiceCalls serviceCalls(PropertyValues properties, ObjectProvider<SslBundles> bundles) {
+        String bundle = properties.find(HTTP_BUNDLE);
+        return new ServiceCalls(HttpTokens.ownFile(properties),
                 bundle == null ? null : tls(bundle, bundles.getIfAvailable()));
     }
 
@@ -90,7 +93,7 @@ public class HttpConfiguration {
         } catch (NoSuchSslBundleException e) {
             // Refused below.
         }
-        throw new ConfigurationException("paxos.security.http-bundle", name,
+        throw HTTP_BUNDLE.refuse(name,
                 "must be the name of a bundle of spring.ssl.bundle.pem or spring.ssl.bundle.jks");
     }
 
@@ -100,27 +103,27 @@ public class HttpConfiguration {
     }
 
     @Bean
-    FilterRegistrationBean<HttpGuardFilter> httpGuardFilter(HttpAccess access, PaxosProperties properties,
+    FilterRegistrationBean<HttpGuardFilter> httpGuardFilter(HttpAccess access, PropertyValues properties,
             Refusals refusals) {
-        return registration(new HttpGuardFilter(!access.tokens(), properties.learner().allowedOrigins(),
+        return registration(new HttpGuardFilter(!access.tokens(), properties.get(ALLOWED_ORIGINS),
                 hosts(properties), refusals), GUARD_ORDER);
     }
 
     /** Where the configuration says that nodes of the cluster are. */
-    private static List<String> hosts(PaxosProperties properties) {
+    private static List<String> hosts(PropertyValues properties) {
         List<String> hosts = new ArrayList<>();
-        ClusterAddresses.of(properties.cluster().description()).addresses().values()
+        ClusterAddresses.of(properties).addresses().values()
                 .forEach(address -> hosts.add(address.host()));
-        properties.learner().clientServices().forEach(service -> hosts.add(PeerAddress.parse(service).host()));
-        for (String peer : properties.learner().peers()) {
+        properties.get(CLIENT_SERVICES).forEach(service -> hosts.add(PeerAddress.parse(service).host()));
+        for (String peer : properties.get(LEARNER_PEERS)) {
             hosts.add(String.valueOf(URI.create(peer.strip()).getHost()));
         }
         return hosts;
     }
 
     @Bean
-    FilterRegistrationBean<CorsFilter> allowedOriginsFilter(PaxosProperties properties, Refusals refusals) {
-        List<String> origins = properties.learner().allowedOrigins();
+    FilterRegistrationBean<CorsFilter> allowedOriginsFilter(PropertyValues properties, Refusals refusals) {
+        List<String> origins = properties.get(ALLOWED_ORIGINS);
         CorsConfiguration allowed = new CorsConfiguration().applyPermitDefaultValues();
         allowed.setAllowedOrigins(origins);
         allowed.setAllowedMethods(List.of("GET", "HEAD", "POST"));

@@ -1,5 +1,6 @@
 package io.synod.http;
 
+import io.synod.node.problem.ProblemType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

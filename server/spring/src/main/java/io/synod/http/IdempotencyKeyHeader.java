@@ -1,5 +1,6 @@
 package io.synod.http;
 
+import io.synod.node.problem.ProblemType;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.entry.QuotedKey;

@@ -1,5 +1,6 @@
 package io.synod.http;
 
+import io.synod.node.problem.ProblemException;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ import org.springframework.web.ErrorResponse;
 import org.springframework.web.HttpMediaTypeNotAcceptableException;
 import org.springframework.web.HttpMediaTypeNotSupportedException;
 import org.springframework.web.HttpRequestMethodNotSupportedException;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.context.request.WebRequest;
@@ -31,6 +33,13 @@ import org.springframework.web.servlet.resource.NoResourceFoundException;
 public final class ProblemAdvice extends ResponseEntityExceptionHandler {
 
     private static final int SHOWN_CHARS_MAX = 120;
+
+    @ExceptionHandler
+    @Nullable
+    ResponseEntity<Object> onRefusal(ProblemException refusal, WebRequest request) {
+        return handleExceptionInternal(refusal, Problems.of(refusal), new HttpHeaders(),
+                HttpStatusCode.valueOf(refusal.status()), request);
+    }
 
     @Override
     protected @Nullable ResponseEntity<Object> handleExceptionInternal(Exception failure, @Nullable Object body,

@@ -2,8 +2,8 @@ package io.synod.http;
 
 import io.synod.cluster.ConfigurationException;
 import io.synod.cluster.HttpToken;
-import io.synod.config.HttpTokens;
-import io.synod.config.PaxosProperties;
+import io.synod.cluster.PropertyValues;
+import io.synod.node.part.HttpTokens;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -26,7 +26,7 @@ final class TokenRegistry {
 
     private record Read(byte @Nullable [] file, List<HttpToken> tokens) {}
 
-    private final PaxosProperties.Security security;
+    private final PropertyValues properties;
     private final @Nullable Path file;
     private final LongSupplier nanoTime;
     private final AtomicLong lookedNanos;
@@ -37,12 +37,12 @@ final class TokenRegistry {
      * @param nanoTime the clock, in nanoseconds
      * @throws ConfigurationException if an entry is wrong
      */
-    TokenRegistry(PaxosProperties.Security security, LongSupplier nanoTime) {
-        this.security = security;
+    TokenRegistry(PropertyValues properties, LongSupplier nanoTime) {
+        this.properties = properties;
         this.nanoTime = nanoTime;
-        this.file = HttpTokens.file(security);
+        this.file = HttpTokens.file(properties);
         byte[] bytes = file == null ? null : HttpTokens.bytes(file);
-        this.last = new Read(bytes, HttpTokens.read(security, bytes));
+        this.last = new Read(bytes, HttpTokens.read(properties, bytes));
         this.lookedNanos = new AtomicLong(nanoTime.getAsLong());
     }
 
@@ -76,7 +76,7 @@ final class TokenRegistry {
         try {
             byte[] bytes = HttpTokens.bytes(path);
             if (!Arrays.equals(bytes, last.file())) {
-                List<HttpToken> tokens = HttpTokens.read(security, bytes);
+                List<HttpToken> tokens = HttpTokens.read(properties, bytes);
                 last = new Read(bytes, tokens);
                 log.info("Tokens were read again: {}", tokens.stream().map(HttpToken::name).toList());
             }

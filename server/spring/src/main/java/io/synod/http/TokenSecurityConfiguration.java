@@ -1,7 +1,8 @@
 package io.synod.http;
 
 import io.synod.cluster.HttpRole;
-import io.synod.config.PaxosProperties;
+import io.synod.cluster.PropertyValues;
+import io.synod.node.problem.ProblemType;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import jakarta.servlet.ServletException;
@@ -33,8 +34,8 @@ import org.springframework.security.web.util.matcher.AnyRequestMatcher;
 class TokenSecurityConfiguration {
 
     @Bean
-    TokenRegistry tokenRegistry(PaxosProperties properties) {
-        return new TokenRegistry(properties.security(), System::nanoTime);
+    TokenRegistry tokenRegistry(PropertyValues properties) {
+        return new TokenRegistry(properties, System::nanoTime);
     }
 
     /** Not a bean of type Filter, which would be registered a second time. */

@@ -1,5 +1,6 @@
 package io.synod.http;
 
+import io.synod.node.problem.ProblemType;
 import java.io.IOException;
 import java.util.Set;
 import org.springframework.http.HttpMethod;

@@ -1,5 +1,10 @@
 package io.synod.observability;
 
+import io.synod.cluster.KeyFollower;
+import io.synod.node.status.Condition;
+import io.synod.node.status.DatagramAccess;
+import io.synod.node.status.NodeViews;
+import io.synod.node.status.StoreProbe;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.runtime.EventLoop;
@@ -7,6 +12,7 @@ import io.synod.runtime.StorageEngine;
 import io.synod.runtime.StorageState;
 import io.synod.udp.PeerDirectory;
 import io.synod.udp.UdpEndpoint;
+import io.synod.udp.UdpTransport;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,7 +53,8 @@ public final class NodeHealth {
     }
 
     /** Component {@code transport}: whether the socket is there, what datagrams are sealed with, and whose name is not resolved. */
-    public static HealthIndicator transport(UdpEndpoint endpoint, PeerDirectory peers, KeyProbe keys) {
+    public static HealthIndicator transport(UdpTransport transport, KeyFollower keys) {
+        UdpEndpoint endpoint = transport.endpoint();
         return () -> {
             if (!endpoint.isOpen()) {
                 return Health.down().withDetail("reason", "the UDP socket is not open").build();
@@ -57,14 +64,14 @@ public final class NodeHealth {
                     .withDetail("droppedBySystem", endpoint.kernelDrops().orElse(0));
             KeyRing ring = keys.ring();
             health.withDetail("datagrams", ring == null ? "in plain text" : "sealed with " + ring.sending());
-            if (DatagramAccess.of(keys, endpoint.localAddress()).isOpen()) {
+            if (DatagramAccess.of(ring, endpoint.localAddress()).isOpen()) {
                 health.withDetail("warning", DatagramAccess.WARNING);
             }
             String problem = keys.problem();
             if (problem != null) {
                 health.withDetail("keys.problem", problem);
             }
-            for (PeerDirectory.Peer missing : peers.missing()) {
+            for (PeerDirectory.Peer missing : transport.peers().missing()) {
                 health.withDetail("missing." + missing.node(), String.valueOf(missing.problem()));
             }
             return health.build();

@@ -4,7 +4,9 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.synod.config.NodeDescription;
+import io.synod.cluster.KeyFollower;
+import io.synod.node.part.NodeCore;
+import io.synod.node.part.NodeDescription;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.codec.RejectReason;
@@ -48,14 +50,14 @@ public final class NodeMetrics implements MeterBinder {
     private final Node node;
     private final UdpEndpoint endpoint;
     private final NodeDescription description;
-    private final KeyProbe keys;
+    private final KeyFollower keys;
 
-    public NodeMetrics(EventLoop loop, Node node, UdpEndpoint endpoint, NodeDescription description, KeyProbe keys) {
-        this.loop = loop;
-        this.node = node;
+    public NodeMetrics(NodeCore core, UdpEndpoint endpoint) {
+        this.loop = core.loop();
+        this.node = core.node();
         this.endpoint = endpoint;
-        this.description = description;
-        this.keys = keys;
+        this.description = core.description();
+        this.keys = core.keys();
     }
 
     @Override
@@ -109,7 +111,7 @@ public final class NodeMetrics implements MeterBinder {
     }
 
     private void bindKeys(MeterRegistry registry) {
-        Gauge.builder("paxos.security.key.id", keys, KeyProbe::sendingId).strongReference(true).register(registry);
+        Gauge.builder("paxos.security.key.id", keys, KeyFollower::sendingId).strongReference(true).register(registry);
         FunctionCounter.builder("paxos.security.other.key.datagrams", node.counters(), NodeCounters::underOtherKey)
                 .register(registry);
         for (NodeId peer : description.cluster().addresses().keySet()) {

@@ -1,6 +1,9 @@
 package io.synod.observability;
 
-import io.synod.config.NodeDescription;
+import io.synod.cluster.KeyFollower;
+import io.synod.node.part.NodeCore;
+import io.synod.node.part.NodeDescription;
+import io.synod.node.status.NodeViews;
 import io.synod.protocol.Levels;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.codec.RejectReason;
@@ -12,6 +15,7 @@ import io.synod.runtime.EventLoop;
 import io.synod.runtime.Node;
 import io.synod.udp.PeerDirectory;
 import io.synod.udp.UdpEndpoint;
+import io.synod.udp.UdpTransport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -66,17 +70,16 @@ public final class PaxosEndpoint {
     private final UdpEndpoint endpoint;
     private final PeerDirectory peers;
     private final NodeViews views;
-    private final KeyProbe keys;
+    private final KeyFollower keys;
 
-    public PaxosEndpoint(NodeDescription description, Node node, EventLoop loop, UdpEndpoint endpoint,
-            PeerDirectory peers, NodeViews views, KeyProbe keys) {
-        this.description = description;
-        this.node = node;
-        this.loop = loop;
-        this.endpoint = endpoint;
-        this.peers = peers;
+    public PaxosEndpoint(NodeCore core, UdpTransport transport, NodeViews views) {
+        this.description = core.description();
+        this.node = core.node();
+        this.loop = core.loop();
+        this.endpoint = transport.endpoint();
+        this.peers = transport.peers();
         this.views = views;
-        this.keys = keys;
+        this.keys = core.keys();
     }
 
     @ReadOperation

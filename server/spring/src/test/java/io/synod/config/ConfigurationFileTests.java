@@ -1,11 +1,16 @@
 package io.synod.config;
 
+import static io.synod.cluster.PaxosProperties.CLUSTER_NAME;
+import static io.synod.cluster.PaxosProperties.KEYS;
+import static io.synod.cluster.PaxosProperties.KEY_FILE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ConfigurationException;
 import io.synod.cluster.KeySource;
+import io.synod.cluster.PaxosProperties;
+import io.synod.cluster.PropertyValues;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.SealKey;
@@ -70,9 +75,9 @@ class ConfigurationFileTests {
         String text = "paxos:\n  cluster:\n    name: orders\n  security: {}\n  learner:\n    retention: {}\n";
         StandardEnvironment environment = read("cluster.yml", text.getBytes(StandardCharsets.UTF_8));
         assertThat(environment.containsProperty("paxos.security")).isFalse();
-        assertThat(PaxosEnvironment.bind(environment))
-                .isEqualTo(PaxosEnvironment.bind(read("other.yml",
-                        "paxos.cluster.name: orders\n".getBytes(StandardCharsets.UTF_8))));
+        PropertyValues properties = PaxosEnvironment.bind(environment);
+        assertThat(PaxosProperties.all()).filteredOn(property -> properties.find(property) != null)
+                .containsExactly(CLUSTER_NAME);
     }
 
     @Test
@@ -99,8 +104,8 @@ class ConfigurationFileTests {
         KeyRing ring = KeyRing.of(SealKey.draw(1, new SecureRandom()));
         Files.writeString(folder.resolve("paxos.security.keys"), ring.text());
         StandardEnvironment environment = environment("spring.config.import", "configtree:" + folder + "/");
-        PaxosProperties.Security security = PaxosEnvironment.bind(environment).security();
-        assertThat(KeySource.of(security.keyFile(), security.keys(), NodeType.ACCEPTOR))
+        PropertyValues properties = PaxosEnvironment.bind(environment);
+        assertThat(KeySource.of(properties.find(KEY_FILE), properties.find(KEYS), NodeType.ACCEPTOR))
                 .isNotNull().extracting(KeySource::ring).isEqualTo(ring);
     }
 }

@@ -3,6 +3,7 @@ package io.synod.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.cluster.ClusterFile;
+import io.synod.node.part.NodeDescription;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.seal.KeyRing;

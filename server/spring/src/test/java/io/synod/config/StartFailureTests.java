@@ -3,6 +3,7 @@ package io.synod.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.node.part.NodeDescription;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

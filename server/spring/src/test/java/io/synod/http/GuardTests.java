@@ -3,6 +3,7 @@ package io.synod.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.cluster.HttpRole;
+import io.synod.node.Logged;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

@@ -2,6 +2,8 @@ package io.synod.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.springframework.http.HttpStatus;
@@ -22,7 +24,7 @@ class ProblemsTests {
         assertThat(ofStatus.getType()).isEqualTo(named.getType());
         assertThat(ofStatus.getTitle()).isEqualTo(named.getTitle()).isEqualTo("Bad Request");
         assertThat(ofStatus.getDetail()).isEqualTo("from is 'x'");
-        assertThat(Problems.error(HttpStatus.GONE, ProblemType.GONE, "it went").getBody().getTitle())
+        assertThat(Problems.of(ProblemException.gone("it went")).getTitle())
                 .isEqualTo(ProblemType.GONE.title());
     }
 

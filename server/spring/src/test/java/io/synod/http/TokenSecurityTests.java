@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.cluster.HttpRole;
 import io.synod.cluster.HttpToken;
-import io.synod.config.PaxosProperties;
+import io.synod.cluster.PropertyValues;
+import io.synod.node.Logged;
 import jakarta.servlet.FilterChain;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,10 +35,9 @@ class TokenSecurityTests {
     private static final String OPERATOR = "o".repeat(43);
 
     private final Tickets tickets = new Tickets(System::nanoTime);
-    private final FilterChainProxy chain = chain(new TokenRegistry(new PaxosProperties.Security(false, false, null,
-            null, List.of(entry("app", HttpRole.READER, READER), entry("feed", HttpRole.SUBMITTER, SUBMITTER),
-                    entry("ops", HttpRole.OPERATOR, OPERATOR)),
-            null, null, null), System::nanoTime));
+    private final FilterChainProxy chain = chain(new TokenRegistry(PropertyValues.of(Map.of("paxos.security.tokens",
+            String.join(",", entry("app", HttpRole.READER, READER), entry("feed", HttpRole.SUBMITTER, SUBMITTER),
+                    entry("ops", HttpRole.OPERATOR, OPERATOR)))), System::nanoTime));
 
     private FilterChainProxy chain(TokenRegistry registry) {
         TokenSecurityConfiguration configuration = new TokenSecurityConfiguration();
@@ -173,7 +174,7 @@ class TokenSecurityTests {
         AtomicLong nanos = new AtomicLong();
         Path file = Files.writeString(folder.resolve("tokens"), entry("app", HttpRole.READER, READER));
         TokenRegistry registry = new TokenRegistry(
-                new PaxosProperties.Security(false, false, null, null, List.of(), file.toString(), null, null),
+                PropertyValues.of(Map.of("paxos.security.tokens-file", file.toString())),
                 nanos::get);
         assertThat(registry.find(READER)).isEqualTo(new Caller("app", HttpRole.READER));
         assertThat(registry.find(OPERATOR)).isNull();

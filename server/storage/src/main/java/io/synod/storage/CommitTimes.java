@@ -1,25 +1,19 @@
 package io.synod.storage;
 
-import io.micrometer.core.instrument.Timer;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
-/** Hands the time of each commit to a timer, once there is one: the store exists before the meters do. */
+/** Passes the time of each commit on to a listener, once there is one: a store exists before its meters do. Thread-safe. */
 public final class CommitTimes implements LongConsumer {
 
-    private volatile @Nullable Timer timer;
+    private volatile LongConsumer listener = _ -> {};
 
-    /** From now on every commit is recorded there. */
-    public void recordTo(Timer newTimer) {
-        timer = newTimer;
+    /** From now on the listener is given the nanoseconds that each commit took, on the thread that commits. */
+    public void listen(LongConsumer newListener) {
+        listener = newListener;
     }
 
     @Override
     public void accept(long commitNanos) {
-        Timer current = timer;
-        if (current != null) {
-            current.record(commitNanos, TimeUnit.NANOSECONDS);
-        }
+        listener.accept(commitNanos);
     }
 }

@@ -5,16 +5,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.SmartLifecycle;
 
 /**
  * Looks now and then at what is left on the store's disk, and tells a role when that becomes too little and when it is
  * enough again: a commit that finds no room would be the last, so it must not come to that.
  */
-public final class DiskWatch implements SmartLifecycle {
+public final class DiskWatch implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(DiskWatch.class);
     private static final long INTERVAL_MILLIS = 500;
@@ -24,7 +22,8 @@ public final class DiskWatch implements SmartLifecycle {
     private final LongSupplier freeBytes;
     private final long freeBytesMin;
     private final Predicate<Boolean> tell;
-    private volatile @Nullable ScheduledExecutorService timer;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("paxos-disk-watch").daemon().factory());
     private boolean nearlyFull;
 
     /**
@@ -59,31 +58,15 @@ public final class DiskWatch implements SmartLifecycle {
         }
     }
 
-    /** Not where nothing is written. */
-    @Override
-    public boolean isAutoStartup() {
-        return freeBytes.getAsLong() != Long.MAX_VALUE;
-    }
-
-    @Override
+    /** Begins to look, unless the store writes nothing. */
     public void start() {
-        ScheduledExecutorService started = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().name("paxos-disk-watch").daemon().factory());
-        timer = started;
-        var _ = started.scheduleWithFixedDelay(this::look, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
-    }
-
-    @Override
-    public void stop() {
-        ScheduledExecutorService running = timer;
-        timer = null;
-        if (running != null) {
-            running.shutdownNow();
+        if (freeBytes.getAsLong() != Long.MAX_VALUE) {
+            var _ = timer.scheduleWithFixedDelay(this::look, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
     @Override
-    public boolean isRunning() {
-        return timer != null;
+    public void close() {
+        timer.shutdownNow();
     }
 }

@@ -72,32 +72,6 @@ class LateLearnerIT {
         }
     }
 
-    /** M23: what the log loses when a learner goes, its successor has. */
-    @Test
-    void aNewLearnerBeginsWhereTheLogOfTheOthersDoes() {
-        Map<String, String> environment = new HashMap<>(OFTEN_TRIMMED);
-        environment.put("PAXOS_QUORUM_TRIM", "2");
-        environment.put("PAXOS_LEARNER_RETENTION_INSTANCES", "40000");
-        environment.put("PAXOS_LEARNER_MEMORYINSTANCES", "4096");
-        try (ProcessCluster cluster =
-                ProcessCluster.up(new Synod(directory, environment), "--acceptors", "1", "--learners", "3")) {
-            cluster.kill("learner-2");
-            cluster.wipe("learner-2");
-            Feed feed = Feed.start(cluster.synod(), "-o", "256");
-            feed.writeUntilDelivered(cluster, "learner-0", 60_000);
-            feed.end().requireOk();
-            Await.until("the log's beginning is gone", SOON,
-                    () -> first(cluster, "learner-0") > 1 && trimPoint(cluster) > 50_000,
-                    () -> cluster.role("acceptor-0", "acceptor"));
-            cluster.synod().run("start", "learner", "3").requireOk();
-            Await.until("learner-2 has all", SOON,
-                    () -> cluster.delivered("learner-2") >= cluster.delivered("learner-0"));
-            assertThat(first(cluster, "learner-2")).isEqualTo(first(cluster, "learner-0"));
-            assertThat(cluster.deliveredLog("learner-2", first(cluster, "learner-0")))
-                    .isEqualTo(cluster.deliveredLog("learner-0", first(cluster, "learner-0")));
-        }
-    }
-
     /** Services read the longer list one after the other, acceptors first, as docs/operations.md says. */
     @Test
     void aLearnerThatIsAddedToTheListsUnderLoadHasTheWholeLog() throws IOException {

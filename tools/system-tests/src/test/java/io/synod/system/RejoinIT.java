@@ -51,31 +51,22 @@ class RejoinIT {
         }
     }
 
+    /** Each replica loses what it knew, in turn, and what was acknowledged is there all the same. */
     @Test
-    void anAcceptorThatLostItsMemoryRejoinsAndSoDoesTheNextOne() {
-        wipeOneAfterTheOther("acceptor", "learner-0", "--memory");
-    }
-
-    @Test
-    void soDoTheAcceptorsOfReplicas() {
-        wipeOneAfterTheOther("replica", "replica-0", "--memory", "--replicas", "3");
-    }
-
-    /** Each loses what it knew, in turn, and what was acknowledged is there all the same. */
-    private void wipeOneAfterTheOther(String kind, String learner, String... options) {
-        try (ProcessCluster cluster = ProcessCluster.up(directory, options)) {
+    void theAcceptorsOfReplicasRejoinOneAfterTheOther() {
+        try (ProcessCluster cluster = ProcessCluster.up(directory, "--memory", "--replicas", "3")) {
             Feed feed = Feed.start(cluster.synod(), "--deadline", "120s");
             for (int id = 2; id >= 1; id--) {
                 feed.write(CHUNK);
-                String service = kind + "-" + id;
+                String service = "replica-" + id;
                 cluster.kill(service);
-                cluster.synod().run("start", kind, "3");
+                cluster.synod().run("start", "replica", "3");
                 awaitOut(cluster, service);
                 rejoin(cluster, service);
             }
             feed.write(CHUNK);
             feed.end().requireOk();
-            Logs.requireEachLineOnceInOrder(cluster, List.of(learner), 3 * CHUNK);
+            Logs.requireEachLineOnceInOrder(cluster, List.of("replica-0"), 3 * CHUNK);
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
     }

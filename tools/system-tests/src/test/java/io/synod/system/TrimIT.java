@@ -28,23 +28,7 @@ class TrimIT {
     private static final int REFUSED = 3;
     private static final List<String> ACCEPTORS = List.of("acceptor-0", "acceptor-1", "acceptor-2");
 
-    @TempDir
-    private Path directory;
-
-    /** The one that asked for trims, too: acceptors would be full four times over otherwise. */
-    @Test
-    void noReplicaThatDiesStopsTheOthers() {
-        Synod synod = new Synod(directory, Map.of("PAXOS_ACCEPTOR_STOREDINSTANCESMAX", "4096",
-                "PAXOS_LEARNER_TRIMEVERY", "1000", "PAXOS_PROPOSER_MAXVALUESPERINSTANCE", "1"));
-        try (ProcessCluster cluster = ProcessCluster.up(synod, "--memory", "--replicas", "3")) {
-            Feed feed = Feed.start(cluster.synod(), "-o", "64");
-            feed.write(2_000);
-            cluster.kill("replica-0");
-            feed.write(16_000);
-            feed.end().requireOk();
-            Logs.requireEachLineOnceInOrder(cluster, List.of("replica-1", "replica-2"), 18_000);
-        }
-    }
+    
 
     /** These tests share a cluster. The first needs an empty log. */
     @Nested

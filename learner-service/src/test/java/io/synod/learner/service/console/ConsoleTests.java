@@ -2,8 +2,8 @@ package io.synod.learner.service.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.http.ProblemType;
 import io.synod.learner.service.LearnerApplication;
+import io.synod.node.problem.ProblemType;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -218,7 +218,7 @@ public final class DeliveredLog {
      *
      * @param position what was read of that log ends before it
      */
-    public boolean isOther(@Nullable String named, Position position) {
+    public boolean isOther(@Nullable String named, LogPosition position) {
         LogId known = logId;
         Continuation former = continuation;
         return named != null && known.isKnown() && !named.equals(LogId.UNKNOWN.toString())
@@ -269,7 +269,7 @@ public final class DeliveredLog {
         }
         Delivered delivered = find(instance);
         if (delivered == null) {
-            throw new PositionGoneException(Position.atStartOf(instance), first(), checkpoints.newest());
+            throw new PositionGoneException(LogPosition.atStartOf(instance), first(), checkpoints.newest());
         }
         return delivered;
     }
@@ -309,7 +309,7 @@ public final class DeliveredLog {
      *     the next read
      * @throws RecordDamagedException if the position cannot be read any more; the same holds
      */
-    public Position read(Position from, int valuesMax, long readBytesMax, ValueConsumer consumer) {
+    public LogPosition read(LogPosition from, int valuesMax, long readBytesMax, ValueConsumer consumer) {
         long instance = from.instance();
         int skipped = from.index();
         int valuesLeft = valuesMax;
@@ -330,7 +330,7 @@ public final class DeliveredLog {
                 for (Bytes value : run.values()) {
                     if (index >= skipped) {
                         if (valuesLeft <= 0 || bytesLeft <= 0) {
-                            return new Position(instance, index);
+                            return new LogPosition(instance, index);
                         }
                         valuesLeft--;
                         bytesLeft -= value.length();
@@ -343,7 +343,7 @@ public final class DeliveredLog {
             instance++;
             skipped = 0;
         }
-        return new Position(instance, skipped);
+        return new LogPosition(instance, skipped);
     }
 
     /**

@@ -46,7 +46,7 @@ public final class LogWatch implements AutoCloseable {
     private final Thread thread;
 
     /** Up to where values were looked at for {@link #bySession}; under the lock. */
-    private Position scanned = Position.atStartOf(1);
+    private LogPosition scanned = LogPosition.atStartOf(1);
 
     private volatile boolean closed;
 
@@ -78,7 +78,7 @@ public final class LogWatch implements AutoCloseable {
          *     the time is over, the follower was released, or the log ended
          */
         @Nullable
-        public Position await(Position from, long timeoutNanos) throws InterruptedException {
+        public LogPosition await(LogPosition from, long timeoutNanos) throws InterruptedException {
             long deadline = System.nanoTime() + timeoutNanos;
             waiter = Thread.currentThread();
             if (only == null) {
@@ -100,7 +100,7 @@ public final class LogWatch implements AutoCloseable {
                 dequeue();
             }
             long first = found.getAndSet(0);
-            return first == 0 ? null : first > from.instance() ? Position.atStartOf(first) : from;
+            return first == 0 ? null : first > from.instance() ? LogPosition.atStartOf(first) : from;
         }
 
         private void enqueue(long instance) {
@@ -179,7 +179,7 @@ public final class LogWatch implements AutoCloseable {
             lock.lock();
             try {
                 if (bySession.isEmpty()) {
-                    scanned = Position.atStartOf(log.last() + 1);
+                    scanned = LogPosition.atStartOf(log.last() + 1);
                 }
                 bySession.computeIfAbsent(only, session -> new HashSet<>()).add(follower);
             } finally {
@@ -267,10 +267,10 @@ public final class LogWatch implements AutoCloseable {
                     scanned = log.read(scanned, VALUES_A_SCAN, BYTES_A_SCAN, scan);
                 } catch (PositionGoneException e) {
                     woken += wakeAllOfSessions(scanned.instance());
-                    scanned = Position.atStartOf(Math.max(e.firstInstance(), scanned.instance() + 1));
+                    scanned = LogPosition.atStartOf(Math.max(e.firstInstance(), scanned.instance() + 1));
                 } catch (RecordDamagedException e) {
                     woken += wakeAllOfSessions(scanned.instance());
-                    scanned = Position.atStartOf(e.instance() + 1);
+                    scanned = LogPosition.atStartOf(e.instance() + 1);
                 }
                 woken += scan.woken;
             }

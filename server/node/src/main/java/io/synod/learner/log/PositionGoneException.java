@@ -11,7 +11,7 @@ public final class PositionGoneException extends RuntimeException {
     private final long firstInstance;
     private final @Nullable Long checkpoint;
 
-    PositionGoneException(Position position, long firstInstance, @Nullable Checkpoint newest) {
+    PositionGoneException(LogPosition position, long firstInstance, @Nullable Checkpoint newest) {
         super("what was delivered at " + position + " is not retained any more; the first retained instance is "
                 + firstInstance);
         this.firstInstance = firstInstance;

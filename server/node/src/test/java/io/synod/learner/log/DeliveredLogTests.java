@@ -28,9 +28,9 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class DeliveredLogTests {
 
-    private static List<String> read(DeliveredLog log, Position from, int limit) {
+    private static List<String> read(DeliveredLog log, LogPosition from, int limit) {
         List<String> values = new ArrayList<>();
-        Position next = log.read(
+        LogPosition next = log.read(
                 from,
                 limit,
                 Long.MAX_VALUE,
@@ -49,14 +49,14 @@ class DeliveredLogTests {
                 Deliveries.run(new SessionId(1, 2), 1, 2, Bytes.ofUtf8("c"))));
         log.append(Deliveries.of(2));
         log.append(Deliveries.of(3, 6, "d", "e"));
-        assertThat(read(log, new Position(1, 0), 100))
+        assertThat(read(log, new LogPosition(1, 0), 100))
                 .containsExactly(
                         "1:0 1/1#4=a", "1:1 1/1#5=b", "1:2 1/2#1=c", "3:0 1/1#6=d", "3:1 1/1#7=e", "next 4:0");
-        assertThat(read(log, new Position(1, 1), 2)).containsExactly("1:1 1/1#5=b", "1:2 1/2#1=c", "next 3:0");
-        assertThat(read(log, new Position(1, 2), 2)).containsExactly("1:2 1/2#1=c", "3:0 1/1#6=d", "next 3:1");
-        assertThat(read(log, new Position(1, 9), 1)).containsExactly("3:0 1/1#6=d", "next 3:1");
-        assertThat(read(log, new Position(4, 0), 1)).containsExactly("next 4:0");
-        assertThat(read(log, new Position(9, 3), 1)).containsExactly("next 9:3");
+        assertThat(read(log, new LogPosition(1, 1), 2)).containsExactly("1:1 1/1#5=b", "1:2 1/2#1=c", "next 3:0");
+        assertThat(read(log, new LogPosition(1, 2), 2)).containsExactly("1:2 1/2#1=c", "3:0 1/1#6=d", "next 3:1");
+        assertThat(read(log, new LogPosition(1, 9), 1)).containsExactly("3:0 1/1#6=d", "next 3:1");
+        assertThat(read(log, new LogPosition(4, 0), 1)).containsExactly("next 4:0");
+        assertThat(read(log, new LogPosition(9, 3), 1)).containsExactly("next 9:3");
     }
 
     @Test
@@ -71,7 +71,7 @@ class DeliveredLogTests {
         assertThatThrownBy(() -> log.get(1)).isInstanceOf(PositionGoneException.class);
         assertThatThrownBy(() -> log.get(2)).isInstanceOf(PositionGoneException.class);
         log.append(Deliveries.of(51, 7, "b"));
-        assertThat(read(log, new Position(51, 0), 9)).containsExactly("51:0 1/1#7=b", "next 52:0");
+        assertThat(read(log, new LogPosition(51, 0), 9)).containsExactly("51:0 1/1#7=b", "next 52:0");
     }
 
     private static LearnerStore damagedStore(long last, long damaged) {
@@ -91,10 +91,10 @@ class DeliveredLogTests {
     @Test
     void whatIsReadBeforeDamageIsGivenAndWhoBeginsThereIsTold() {
         DeliveredLog log = new DeliveredLog(4, 1_000_000, damagedStore(9, 5), Checkpoints.NONE);
-        assertThat(read(log, new Position(4, 0), 100)).containsExactly("4:0 1/1#4=v4", "next 5:0");
-        assertThatThrownBy(() -> read(log, new Position(5, 0), 100)).isInstanceOf(RecordDamagedException.class)
+        assertThat(read(log, new LogPosition(4, 0), 100)).containsExactly("4:0 1/1#4=v4", "next 5:0");
+        assertThatThrownBy(() -> read(log, new LogPosition(5, 0), 100)).isInstanceOf(RecordDamagedException.class)
                 .hasMessageContaining("instance 5 is damaged");
-        assertThat(read(log, new Position(9, 0), 100)).containsExactly("9:0 1/1#9=v9", "next 10:0");
+        assertThat(read(log, new LogPosition(9, 0), 100)).containsExactly("9:0 1/1#9=v9", "next 10:0");
     }
 
     /** L2: what delivers nothing is not looked through to its end in one go. */
@@ -105,7 +105,7 @@ class DeliveredLogTests {
         when(store.stored()).thenReturn(1_000_000L);
         when(store.read(anyLong())).thenAnswer(call -> Deliveries.of(call.getArgument(0)));
         DeliveredLog log = new DeliveredLog(4, 1_000_000, store, Checkpoints.NONE);
-        assertThat(read(log, new Position(1, 0), 100))
+        assertThat(read(log, new LogPosition(1, 0), 100))
                 .containsExactly("next " + (1 + DeliveredLog.INSTANCES_A_READ) + ":0");
     }
 
@@ -117,7 +117,7 @@ class DeliveredLogTests {
         }
         assertThat(log.first()).isEqualTo(7);
         assertThat(log.last()).isEqualTo(10);
-        assertThat(read(log, new Position(7, 0), 1)).containsExactly("7:0 1/1#7=v7", "next 8:0");
+        assertThat(read(log, new LogPosition(7, 0), 1)).containsExactly("7:0 1/1#7=v7", "next 8:0");
         assertThatThrownBy(() -> log.get(6))
                 .isInstanceOf(PositionGoneException.class)
                 .hasMessageContaining("first retained instance is 7");
@@ -211,7 +211,7 @@ class DeliveredLogTests {
     /** Reads up to an instance; returns how many values came, which must be in order without a gap. */
     private static long follow(DeliveredLog log, long last) throws InterruptedException {
         long[] numbers = {0};
-        Position position = new Position(1, 0);
+        LogPosition position = new LogPosition(1, 0);
         while (position.instance() <= last) {
             log.await(position.instance(), TimeUnit.SECONDS.toNanos(10));
             position = log.read(position, 64, 1 << 20, (instance, index, session, number, value) -> {
@@ -226,11 +226,11 @@ class DeliveredLogTests {
 
     @Test
     void aPositionIsReadAsItIsWritten() {
-        assertThat(Position.parse("42")).isEqualTo(new Position(42, 0));
-        assertThat(Position.parse("42:7")).isEqualTo(new Position(42, 7));
-        assertThat(Position.parse(new Position(42, 7).toString())).isEqualTo(new Position(42, 7));
+        assertThat(LogPosition.parse("42")).isEqualTo(new LogPosition(42, 0));
+        assertThat(LogPosition.parse("42:7")).isEqualTo(new LogPosition(42, 7));
+        assertThat(LogPosition.parse(new LogPosition(42, 7).toString())).isEqualTo(new LogPosition(42, 7));
         for (String bad : new String[] {"", ":", "0", "-1", "1:-1", "x", "1:x", "1:2:3", "99999999999999999999"}) {
-            assertThat(Position.parse(bad)).as(bad).isNull();
+            assertThat(LogPosition.parse(bad)).as(bad).isNull();
         }
     }
 }

@@ -47,9 +47,9 @@ class LogWatchTests {
     @Test
     void whoWantsEveryValueIsWokenByTheInstanceItWaitsFor() throws Exception {
         try (ExecutorService followers = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<@Nullable Position>> woken = new ArrayList<>();
+            List<Future<@Nullable LogPosition>> woken = new ArrayList<>();
             for (int i = 0; i < 300; i++) {
-                Position from = new Position(1L + i % 7, 0);
+                LogPosition from = new LogPosition(1L + i % 7, 0);
                 woken.add(followers.submit(() -> {
                     try (LogWatch.Follower follower = watch.follow(null)) {
                         return follower.await(from, LONG);
@@ -60,7 +60,7 @@ class LogWatchTests {
                 log.append(Deliveries.of(instance, instance, "v"));
             }
             for (int i = 0; i < woken.size(); i++) {
-                assertThat(woken.get(i).get()).isEqualTo(new Position(1L + i % 7, 0));
+                assertThat(woken.get(i).get()).isEqualTo(new LogPosition(1L + i % 7, 0));
             }
         }
     }
@@ -69,8 +69,8 @@ class LogWatchTests {
     void whatIsThereAlreadyIsNotWaitedFor() throws Exception {
         log.append(Deliveries.of(1, 1, "v"));
         try (LogWatch.Follower follower = watch.follow(null)) {
-            assertThat(follower.await(new Position(1, 1), LONG)).isEqualTo(new Position(1, 1));
-            assertThat(follower.await(new Position(2, 0), 1_000_000)).isNull();
+            assertThat(follower.await(new LogPosition(1, 1), LONG)).isEqualTo(new LogPosition(1, 1));
+            assertThat(follower.await(new LogPosition(2, 0), 1_000_000)).isNull();
         }
     }
 
@@ -78,10 +78,10 @@ class LogWatchTests {
     void whoWantsOneSessionIsWokenByItsValuesAloneAndGoesOnThere() throws Exception {
         CountDownLatch follows = new CountDownLatch(1);
         try (ExecutorService followers = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<@Nullable Position> woken = followers.submit(() -> {
+            Future<@Nullable LogPosition> woken = followers.submit(() -> {
                 try (LogWatch.Follower follower = watch.follow(MINE)) {
                     follows.countDown();
-                    return follower.await(new Position(1, 0), LONG);
+                    return follower.await(new LogPosition(1, 0), LONG);
                 }
             });
             follows.await();
@@ -90,7 +90,7 @@ class LogWatchTests {
             }
             assertThat(woken.isDone()).isFalse();
             mine(2_001);
-            assertThat(woken.get()).isEqualTo(new Position(2_001, 0));
+            assertThat(woken.get()).isEqualTo(new LogPosition(2_001, 0));
         }
     }
 
@@ -98,7 +98,7 @@ class LogWatchTests {
     void valuesThatWentUnseenWakeWhoMayHaveWantedThem() throws Exception {
         DeliveredLog small = new DeliveredLog(2, 1L << 20);
         try (LogWatch busy = new LogWatch(small); LogWatch.Follower follower = busy.follow(MINE)) {
-            Position next = null;
+            LogPosition next = null;
             long instance = 0;
             // The log forgets faster than it is looked at; the follower finds out, since it is sent to what is gone.
             while (next == null) {
@@ -106,7 +106,7 @@ class LogWatchTests {
                     instance++;
                     small.append(Deliveries.of(instance, instance, "not mine"));
                 }
-                next = follower.await(new Position(1, 0), TimeUnit.MILLISECONDS.toNanos(1));
+                next = follower.await(new LogPosition(1, 0), TimeUnit.MILLISECONDS.toNanos(1));
             }
             assertThat(next.instance()).isLessThanOrEqualTo(instance);
         }
@@ -117,10 +117,10 @@ class LogWatchTests {
         int count = 1_000;
         CountDownLatch follow = new CountDownLatch(2 * count);
         try (ExecutorService followers = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<@Nullable Position>> woken = new ArrayList<>();
+            List<Future<@Nullable LogPosition>> woken = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                woken.add(followers.submit(() -> follow(MINE, new Position(1, 0), follow)));
-                woken.add(followers.submit(() -> follow(null, new Position(3_000, 0), follow)));
+                woken.add(followers.submit(() -> follow(MINE, new LogPosition(1, 0), follow)));
+                woken.add(followers.submit(() -> follow(null, new LogPosition(3_000, 0), follow)));
             }
             follow.await();
             for (long instance = 1; instance < 3_000; instance++) {
@@ -128,13 +128,13 @@ class LogWatchTests {
             }
             assertThat(woken).noneMatch(Future::isDone);
             mine(3_000);
-            for (Future<@Nullable Position> each : woken) {
-                assertThat(each.get()).isEqualTo(new Position(3_000, 0));
+            for (Future<@Nullable LogPosition> each : woken) {
+                assertThat(each.get()).isEqualTo(new LogPosition(3_000, 0));
             }
         }
     }
 
-    private @Nullable Position follow(@Nullable SessionId only, Position from, CountDownLatch follow)
+    private @Nullable LogPosition follow(@Nullable SessionId only, LogPosition from, CountDownLatch follow)
             throws InterruptedException {
         try (LogWatch.Follower follower = watch.follow(only)) {
             follow.countDown();
@@ -167,7 +167,7 @@ class LogWatchTests {
 
     private long readAll(@Nullable SessionId only, long last) throws InterruptedException {
         long[] numbers = {0};
-        Position position = new Position(1, 0);
+        LogPosition position = new LogPosition(1, 0);
         try (LogWatch.Follower follower = watch.follow(only)) {
             while (true) {
                 position = log.read(position, 100, 1 << 20, (instance, index, session, number, value) -> {
@@ -180,7 +180,7 @@ class LogWatchTests {
                     return numbers[0];
                 }
                 if (position.instance() > log.last()) {
-                    Position more = follower.await(position, LONG);
+                    LogPosition more = follower.await(position, LONG);
                     position = more == null ? position : more;
                 }
             }
@@ -191,11 +191,11 @@ class LogWatchTests {
     void waitingEndsWhenTheLearnerStopsAndWhenTheFollowerIsReleased() throws Exception {
         try (ExecutorService followers = Executors.newVirtualThreadPerTaskExecutor();
                 LogWatch.Follower released = watch.follow(MINE)) {
-            Future<@Nullable Position> one = followers.submit(() -> released.await(new Position(1, 0), LONG));
+            Future<@Nullable LogPosition> one = followers.submit(() -> released.await(new LogPosition(1, 0), LONG));
             released.release();
             assertThat(one.get()).isNull();
-            Future<@Nullable Position> other =
-                    followers.submit(() -> follow(null, new Position(1, 0), new CountDownLatch(1)));
+            Future<@Nullable LogPosition> other =
+                    followers.submit(() -> follow(null, new LogPosition(1, 0), new CountDownLatch(1)));
             log.stop("below the trim point", false);
             assertThat(other.get()).isNull();
         }
@@ -212,19 +212,19 @@ class LogWatchTests {
             return false;
         });
         when(damaged.read(any(), anyInt(), anyLong(), any())).thenAnswer(call -> {
-            Position from = call.getArgument(0);
+            LogPosition from = call.getArgument(0);
             if (from.instance() <= 5) {
                 throw new RecordDamagedException(5, "a bit flipped", new IOException());
             }
             DeliveredLog.ValueConsumer consumer = call.getArgument(3);
             consumer.accept(last.get(), 0, MINE, 1, Bytes.ofUtf8("mine"));
-            return Position.atStartOf(last.get() + 1);
+            return LogPosition.atStartOf(last.get() + 1);
         });
         try (LogWatch over = new LogWatch(damaged); LogWatch.Follower follower = over.follow(MINE)) {
             last.set(5);
-            assertThat(follower.await(Position.atStartOf(5), LONG)).isEqualTo(Position.atStartOf(5));
+            assertThat(follower.await(LogPosition.atStartOf(5), LONG)).isEqualTo(LogPosition.atStartOf(5));
             last.set(10);
-            assertThat(follower.await(Position.atStartOf(6), LONG)).isEqualTo(Position.atStartOf(10));
+            assertThat(follower.await(LogPosition.atStartOf(6), LONG)).isEqualTo(LogPosition.atStartOf(10));
         }
     }
 }

@@ -89,24 +89,13 @@ public class UdpBatchInboundAdapter extends AbstractInternetProtocolReceivingCha
                 drainUntilStopped();
             } else {
                 // Not after run(): this thread may be held up by a disk while another ends the loop.
-                driven.whenEnded(() -> {
-                    logFailure(driven);
-                    setListening(false);
-                });
+                driven.whenEnded(() -> setListening(false));
                 driven.run();
             }
         } catch (IOException e) {
             logger.error(e, () -> "The adapter for UDP " + endpoint.settings().bind() + " has ended");
         } finally {
             setListening(false);
-        }
-    }
-
-    private void logFailure(EventLoop ended) {
-        Throwable failure = ended.failure();
-        if (failure != null) {
-            logger.error(failure, () -> "The loop at UDP " + endpoint.settings().bind()
-                    + " has failed: the node takes part no more until the process is started again");
         }
     }
 

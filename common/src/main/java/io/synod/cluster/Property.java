@@ -1,0 +1,37 @@
+package io.synod.cluster;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one declaration of a property. Its spellings, its default, its checks and its row in {@code docs/configuration.md} follow
+ * from it.
+ *
+ * @param <T> the type of its values
+ * @param name the whole name in its usual spelling, such as {@code paxos.cluster.name}
+ * @param topic the part of the page that lists the property
+ * @param type reads a value and knows its bounds
+ * @param byDefault the default as a user would write it; null where there is none, or where it follows from other properties
+ * @param meaning whole sentences for the page, in Markdown
+ */
+public record Property<T>(String name, Topic topic, ValueType<T> type, @Nullable String byDefault, String meaning) {
+
+    /** The parts of {@code docs/configuration.md}. */
+    public enum Topic {
+        CLUSTER, NETWORK_AND_SECURITY, STORAGE, LIMITS, LOGS, ADVANCED
+    }
+
+    /**
+     * Returns the exception that refuses a value of this property.
+     *
+     * @param value the wrong value; null for one that is missing
+     * @param wanted what the value must be, or what to do
+     */
+    public ConfigurationException refuse(@Nullable Object value, String wanted) {
+        return new ConfigurationException(name, value, wanted);
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

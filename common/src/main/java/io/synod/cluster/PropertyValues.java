@@ -1,0 +1,99 @@
+package io.synod.cluster;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The properties that a user has set, under any spelling of their names. A value is parsed and checked when it is asked for, so a
+ * command can read a file in which values that it does not need are left for services to fill in. Immutable.
+ */
+public final class PropertyValues {
+
+    /** The settings by their names in the form of {@link PropertyNames#uniform}. */
+    private final Map<String, Setting> settings = new LinkedHashMap<>();
+    private final boolean refusesPlaceholders;
+
+    /** @param refusesPlaceholders whether a value with <code>${...}</code> is refused, because nobody has filled it in */
+    PropertyValues(Collection<Setting> read, boolean refusesPlaceholders) {
+        read.forEach(setting -> settings.put(PropertyNames.uniform(setting.name()), setting));
+        this.refusesPlaceholders = refusesPlaceholders;
+    }
+
+    /**
+     * Takes properties by their names. An element of a list has an index, as in {@code paxos.cluster.replicas[0]}.
+     *
+     * @throws ConfigurationException if a name is that of no property
+     */
+    public static PropertyValues of(Map<String, String> properties) {
+        List<Setting> settings = new ArrayList<>();
+        properties.forEach((name, value) -> {
+            if (!PropertyNames.isKnown(name)) {
+                throw PropertyNames.unknown(name, "settings");
+            }
+            settings.add(new Setting(name, value, settings.size() + 1));
+        });
+        return new PropertyValues(settings, false);
+    }
+
+    /**
+     * Returns the value of a property that has a default.
+     *
+     * @throws ConfigurationException if the value that is set is wrong
+     */
+    public <T> T get(Property<T> property) {
+        T set = find(property);
+        return set != null ? set
+                : property.type().parse(property.name(),
+                        Objects.requireNonNull(property.byDefault(), property.name() + " has no default"));
+    }
+
+    /**
+     * Returns the value that is set; null if none is. A blank counts as not set, except for a text.
+     *
+     * @throws ConfigurationException if the value is wrong
+     */
+    @SuppressWarnings("unchecked") // the values of a TextList are lists of texts
+    public <T> @Nullable T find(Property<T> property) {
+        String text = text(property.name());
+        if (text == null) {
+            return property.type() instanceof ValueType.TextList ? (T) elements(property.name()) : null;
+        }
+        return text.isBlank() && !(property.type() instanceof ValueType.Text) ? null
+                : property.type().parse(property.name(), text);
+    }
+
+    private @Nullable List<String> elements(String name) {
+        List<String> elements = new ArrayList<>();
+        for (String element = text(name + "[0]"); element != null; element = text(name + "[" + elements.size() + "]")) {
+            elements.add(element);
+        }
+        if (named(name + "[").size() > elements.size()) {
+            throw new ConfigurationException(name + "[" + elements.size() + "]", null,
+                    "ids start at 0 and have no gap, and a later entry of the list is there");
+        }
+        return elements.isEmpty() ? null : List.copyOf(elements);
+    }
+
+    /** Returns the text that is set under a name; null if none is. */
+    @Nullable
+    String text(String name) {
+        Setting setting = settings.get(PropertyNames.uniform(name));
+        if (setting != null && refusesPlaceholders && setting.hasPlaceholder()) {
+            throw new ConfigurationException(name, setting.value(),
+                    "only services fill in ${...}; write the value itself");
+        }
+        return setting == null ? null : setting.value();
+    }
+
+    /** Returns the settings whose names begin with a prefix, in the order in which they were written. */
+    List<Setting> named(String prefix) {
+        String uniform = PropertyNames.uniform(prefix);
+        return settings.entrySet().stream().filter(each -> each.getKey().startsWith(uniform)).map(Map.Entry::getValue)
+                .toList();
+    }
+}

@@ -1,0 +1,154 @@
+package io.synod.cluster;
+
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A kind of value that a property has, with its bounds. Each kind accepts the spellings that Spring Boot accepts for it.
+ *
+ * @param <T> the Java type of the values
+ */
+public sealed interface ValueType<T> {
+
+    /**
+     * Reads a value.
+     *
+     * @param name the property's name, for the exception
+     * @throws ConfigurationException if the text is of another kind, or the value is out of bounds
+     */
+    T parse(String name, String text);
+
+    /** Any text, also an empty one. */
+    record Text() implements ValueType<String> {
+        @Override
+        public String parse(String name, String text) {
+            return text;
+        }
+    }
+
+    /** A list, written on one line with commas, or as one property for each element. */
+    record TextList() implements ValueType<List<String>> {
+        @Override
+        public List<String> parse(String name, String text) {
+            return text.isBlank() ? List.of() : Arrays.stream(text.split(",", -1)).map(String::strip).toList();
+        }
+    }
+
+    /** True or false. */
+    record Flag() implements ValueType<Boolean> {
+        @Override
+        public Boolean parse(String name, String text) {
+            return switch (text.strip().toLowerCase(Locale.ROOT)) {
+                case "true", "yes", "on", "1" -> true;
+                case "false", "no", "off", "0" -> false;
+                default -> throw new ConfigurationException(name, text, "must be true or false");
+            };
+        }
+    }
+
+    /** One of the constants of an enum, in any case. */
+    record Choice<E extends Enum<E>>(Class<E> constants) implements ValueType<E> {
+        @Override
+        public E parse(String name, String text) {
+            for (E constant : constants.getEnumConstants()) {
+                if (PropertyNames.letters(constant.name()).equals(PropertyNames.letters(text))) {
+                    return constant;
+                }
+            }
+            throw new ConfigurationException(name, text, "must be one of " + String.join(", ", names()));
+        }
+
+        /** Returns the constants as users write them. */
+        public List<String> names() {
+            return Arrays.stream(constants.getEnumConstants()).map(each -> each.name().toLowerCase(Locale.ROOT))
+                    .toList();
+        }
+    }
+
+    /** A whole number of 32 bits from {@code min} to {@code max}. */
+    record Whole(int min, int max) implements ValueType<Integer> {
+
+        /** For a number whose bounds follow from other properties. */
+        static final Whole ANY = new Whole(Integer.MIN_VALUE, Integer.MAX_VALUE);
+
+        @Override
+        public Integer parse(String name, String text) {
+            return (int) Ranges.within(name, whole(name, text), min, max);
+        }
+    }
+
+    /** A whole number of 64 bits from {@code min} on. */
+    record Count(long min) implements ValueType<Long> {
+        @Override
+        public Long parse(String name, String text) {
+            return Ranges.atLeast(name, whole(name, text), min);
+        }
+    }
+
+    /** A number of bytes from {@code min} to {@code max}. A kilobyte has 1,024 bytes, and a bare number counts bytes. */
+    record Size(long min, long max) implements ValueType<Long> {
+
+        /** Each unit is 1,024 times the one before it. */
+        public static final List<String> UNITS = List.of("B", "KB", "MB", "GB", "TB");
+
+        private static final Pattern TEXT = Pattern.compile("([+-]?\\d+)([KMGT]?B)?");
+
+        @Override
+        public Long parse(String name, String text) {
+            Matcher size = TEXT.matcher(text.replaceAll("\\s", "").toUpperCase(Locale.ROOT));
+            try {
+                if (size.matches()) {
+                    int unit = size.group(2) == null ? 0 : UNITS.indexOf(size.group(2));
+                    return Ranges.bytes(name, Math.multiplyExact(Long.parseLong(size.group(1)), 1L << 10 * unit), min, max);
+                }
+            } catch (NumberFormatException | ArithmeticException _) {
+                // A number that is too large for 64 bits is refused below.
+            }
+            throw new ConfigurationException(name, text, "must be a size, such as 1MB or 65536B");
+        }
+    }
+
+    /** A time above 0, or from 0 on where {@code zeroAllowed}. A bare number counts milliseconds. */
+    record Time(boolean zeroAllowed) implements ValueType<Duration> {
+
+        private static final Pattern TEXT = Pattern.compile("([+-]?\\d+)(ns|us|ms|s|m|h|d|)");
+        private static final Map<String, ChronoUnit> UNITS = Map.of("ns", ChronoUnit.NANOS, "us", ChronoUnit.MICROS,
+                "ms", ChronoUnit.MILLIS, "s", ChronoUnit.SECONDS, "m", ChronoUnit.MINUTES,
+                "h", ChronoUnit.HOURS, "d", ChronoUnit.DAYS);
+
+        @Override
+        public Duration parse(String name, String text) {
+            Duration time;
+            try {
+                Matcher simple = TEXT.matcher(text.strip().toLowerCase(Locale.ROOT));
+                time = simple.matches()
+                        ? Duration.of(Long.parseLong(simple.group(1)), UNITS.getOrDefault(simple.group(2), ChronoUnit.MILLIS))
+                        : Duration.parse(text.strip());
+            } catch (DateTimeException | NumberFormatException | ArithmeticException _) {
+                throw new ConfigurationException(name, text, "must be a time, such as 50ms or 3s");
+            }
+            if (zeroAllowed && time.isNegative()) {
+                throw new ConfigurationException(name, text, "must be a time such as 5s, or 0 for never");
+            }
+            return zeroAllowed ? time : Ranges.positive(name, time);
+        }
+    }
+
+    /** YAML hands over {@code 1e6} as {@code 1000000.0}, so a number may have a fraction that is zero. */
+    private static long whole(String name, String text) {
+        String digits = text.replaceAll("\\s", "");
+        try {
+            return digits.matches("-?(0[xX]|#).*") ? Long.decode(digits) : new BigDecimal(digits).longValueExact();
+        } catch (NumberFormatException | ArithmeticException _) {
+            throw new ConfigurationException(name, text, "must be a whole number");
+        }
+    }
+}

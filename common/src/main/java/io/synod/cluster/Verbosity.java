@@ -1,0 +1,17 @@
+package io.synod.cluster;
+
+/** How much a service logs, in the words of Kernel_Paxos. */
+public enum Verbosity {
+
+    /** The service reports nothing but a failure to start. */
+    QUIET,
+
+    /** The service logs only errors. */
+    ERROR,
+
+    /** The service also logs warnings and changes of its state. */
+    INFO,
+
+    /** The service also logs what it does now and then, but never a line for each message. */
+    DEBUG
+}

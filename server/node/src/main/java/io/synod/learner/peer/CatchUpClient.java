@@ -1,0 +1,304 @@
+package io.synod.learner.peer;
+
+import io.synod.cluster.ServiceCalls;
+import io.synod.learner.CatchUpProgress;
+import io.synod.learner.Learner;
+import io.synod.learner.LearnerSnapshot;
+import io.synod.learner.LogState;
+import io.synod.learner.peer.SnapshotOffers.Offer;
+import io.synod.learner.storage.Checkpoint;
+import io.synod.learner.storage.CheckpointStore;
+import io.synod.learner.storage.Checkpoints;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.runtime.EventLoop;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes from other learners what acceptors have trimmed, on a thread of its own: the log from where this learner is, or, where
+ * no peer has that any more, the earliest snapshot of a peer and the log after it (rule M23). It continues until this learner is close to the present, and
+ * leaves the rest to the acceptors. Whom it fails with it asks again when it has asked the others.
+ */
+public final class CatchUpClient {
+
+    private static final Logger log = LoggerFactory.getLogger(CatchUpClient.class);
+    private static final long LOOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+    private static final long ROOM_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** As close to the present, acceptors give the rest: they keep more than that. */
+    private static final long NEAR_INSTANCES = 2_048;
+
+    private final Learner learner;
+    private final EventLoop loop;
+    private final Supplier<List<URI>> addresses;
+    private final Function<URI, PeerSource> sourceAt;
+    private final Map<URI, PeerSource> sources = new HashMap<>();
+    /** Who is asked now; belongs to this client's thread. */
+    private List<PeerSource> peers = List.of();
+    private final Checkpoints checkpoints;
+    private volatile @Nullable Thread thread;
+    private volatile boolean needed;
+    private volatile boolean running;
+    private boolean waitingTold;
+    private final Map<URI, String> refusedTold = new HashMap<>();
+    private boolean failureTold;
+
+    /**
+     * @param addresses says where the HTTP of other learners is; asked again and again, since members change
+     * @param calls how they are called
+     * @param checkpoints where those of a peer are copied to
+     * @param seals opens what they answer
+     * @param membership says whose log may be taken
+     */
+    public CatchUpClient(Learner learner, EventLoop loop, Supplier<List<URI>> addresses, ServiceCalls calls,
+            Checkpoints checkpoints, PeerSeals seals, PeerMembership membership) {
+        this.learner = learner;
+        this.checkpoints = checkpoints;
+        this.loop = loop;
+        this.addresses = addresses;
+        this.sourceAt = peer -> new PeerSource(peer, calls, seals, membership);
+    }
+
+    /** The learner needs a peer. Called on the loop's thread. */
+    public void need() {
+        needed = true;
+        LockSupport.unpark(thread);
+    }
+
+    /** Starts the thread. */
+    public void start() {
+        running = true;
+        Thread started = Thread.ofPlatform().name("paxos-catch-up").daemon().unstarted(this::run);
+        thread = started;
+        started.start();
+    }
+
+    /** Asks the thread to end. */
+    public void stop() {
+        running = false;
+        Thread ending = thread;
+        if (ending != null) {
+            ending.interrupt();
+        }
+    }
+
+    private void run() {
+        try {
+            while (running) {
+                if (needed) {
+                    needed = false;
+                    catchUp();
+                } else {
+                    LockSupport.park(this);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void catchUp() throws InterruptedException {
+        try {
+            catchUpWithPeers();
+            failureTold = false;
+        } catch (RuntimeException e) {
+            if (!failureTold) {
+                failureTold = true;
+                log.warn("The log is not taken from other learners for now; that is tried again", e);
+            }
+            needed = true;
+            rest(RETRY_NANOS);
+        }
+    }
+
+    private void catchUpWithPeers() throws InterruptedException {
+        CatchUpProgress before = progress();
+        long begunNanos = System.nanoTime();
+        int restored = 0;
+        while (running && isFar(progress())) {
+            peers = addresses.get().stream().map(peer -> sources.computeIfAbsent(peer, sourceAt)).toList();
+            List<PeerSource> lacking = new ArrayList<>();
+            if (!takeLog(lacking)) {
+                if (restore(lacking, restored)) {
+                    restored++;
+                } else if (isFar(progress())) {
+                    waitForPeer();
+                }
+            }
+        }
+        CatchUpProgress after = progress();
+        if (after.next() > before.next()) {
+            waitingTold = false;
+            log.info("Took instances {} to {} from other learners in {} ms", before.next(), after.next() - 1,
+                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos));
+        }
+    }
+
+    private void waitForPeer() throws InterruptedException {
+        if (!waitingTold) {
+            waitingTold = true;
+            log.warn("No other learner gives instance {}; asked are {} (paxos.learner.peers)", progress().next(),
+                    peers.stream().map(PeerSource::peer).toList());
+        }
+        rest(RETRY_NANOS);
+    }
+
+    private void rest(long nanos) throws InterruptedException {
+        LockSupport.parkNanos(this, nanos);
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+    }
+
+    private static boolean isFar(CatchUpProgress learned) {
+        return learned.accepted() && (learned.needsPeer() || learned.known() - learned.next() > NEAR_INSTANCES);
+    }
+
+    private CatchUpProgress progress() {
+        return loop.call((_, _) -> learner.progress(), LOOP_NANOS_MAX);
+    }
+
+    /**
+     * Takes what each peer gives of the log; returns whether that led further.
+     *
+     * @param lacking gets the peers that say that they have not what is needed next: one that cannot be asked yet may have it
+     */
+    private boolean takeLog(List<PeerSource> lacking) throws InterruptedException {
+        long from = progress().next();
+        for (PeerSource peer : peers) {
+            CatchUpProgress now = progress();
+            if (isFar(now)) {
+                try {
+                    peer.log(now.next(), this::learn);
+                } catch (PeerSource.RefusedException e) {
+                    tellRefused(peer, e);
+                } catch (PeerSource.NotThereException e) {
+                    lacking.add(peer);
+                    log.debug("{} has not the log: {}", peer.peer(), e.toString());
+                } catch (IOException e) {
+                    log.debug("{} gives no log: {}", peer.peer(), e.toString());
+                }
+            }
+        }
+        return progress().next() > from;
+    }
+
+    private void tellRefused(PeerSource peer, PeerSource.RefusedException e) {
+        String why = "The log is not taken from " + peer.peer() + ": " + e.getMessage();
+        if (!why.equals(refusedTold.put(peer.peer(), why))) {
+            log.warn("{}", why);
+        }
+    }
+
+    /** Takes a snapshot of a peer that has not the log from here on, if nobody gives that. */
+    private boolean restore(List<PeerSource> lacking, int restored) throws InterruptedException {
+        CatchUpProgress now = progress();
+        List<Offer> offers = now.needsPeer() ? SnapshotOffers.of(lacking, now.next()) : List.of();
+        while (!offers.isEmpty()) {
+            // What is kept only in memory is the newest part of the log.
+            Offer chosen = checkpoints.store() == null ? offers.getLast() : SnapshotOffers.choose(offers, restored);
+            if (restore(chosen)) {
+                return true;
+            }
+            offers = offers.stream().filter(offer -> offer.peer() != chosen.peer()).toList();
+        }
+        return false;
+    }
+
+    private boolean restore(Offer offer) throws InterruptedException {
+        PeerSource peer = offer.peer();
+        try {
+            LearnerSnapshot snapshot = peer.snapshot(offer.instance());
+            LogState state = learner.read(snapshot);
+            boolean taken = loop.call((_, effects) -> learner.restore(snapshot, state, effects), LOOP_NANOS_MAX).accepted();
+            if (taken) {
+                copyCheckpoints(snapshot);
+            }
+            return taken;
+        } catch (IOException | IllegalArgumentException e) {
+            log.debug("{} gives no snapshot: {}", peer.peer(), e.toString());
+            return false;
+        }
+    }
+
+    /** A checkpoint that a peer has. */
+    private record Held(PeerSource peer, PeerSource.Beginning beginning) {}
+
+    /** Applications find their newest checkpoints here too, whichever peer has them: the log continues from each. */
+    private void copyCheckpoints(LearnerSnapshot taken) throws InterruptedException {
+        CheckpointStore target = checkpoints.store();
+        if (target == null) {
+            return;
+        }
+        List<Held> all = new ArrayList<>();
+        for (PeerSource peer : peers) {
+            try {
+                peer.beginnings(taken.logId()).forEach(beginning -> all.add(new Held(peer, beginning)));
+            } catch (IOException e) {
+                log.warn("The checkpoints of {} are not copied: {}", peer.peer(), e.toString());
+            }
+        }
+        all.sort(Comparator.comparingLong((Held held) -> held.beginning().instance()).reversed());
+        Set<String> copied = new HashSet<>();
+        for (Held held : all) {
+            String name = held.beginning().name();
+            if (held.beginning().instance() >= taken.instance() && !copied.contains(name)
+                    && copyCheckpoint(held.peer(), held.beginning(), taken, target)) {
+                copied.add(name);
+            }
+        }
+    }
+
+    private static boolean copyCheckpoint(PeerSource peer, PeerSource.Beginning beginning, LearnerSnapshot taken,
+            CheckpointStore target) throws InterruptedException {
+        try {
+            LearnerSnapshot state =
+                    beginning.instance() == taken.instance() ? taken : peer.snapshot(beginning.instance());
+            peer.checkpoint(beginning, bytes -> {
+                Checkpoint copied = target.put(beginning.name(), state, bytes);
+                log.info("Copied the checkpoint at instance {} ({} bytes) from {}", copied.instance(), copied.bytes(),
+                        peer.peer());
+            });
+            return true;
+        } catch (PeerSource.GoneException e) {
+            log.debug("A checkpoint is not copied: {}", e.getMessage());
+        } catch (IOException e) {
+            log.warn("The checkpoint at instance {} is not copied from {}: {}", beginning.instance(), peer.peer(),
+                    e.getMessage());
+        }
+        return false;
+    }
+
+    private void learn(LogId logId, long first, List<Bytes> batches) throws IOException, InterruptedException {
+        while (true) {
+            CatchUpProgress learned = loop.call(
+                    (nowNanos, effects) -> learner.learn(logId, first, batches, nowNanos, effects), LOOP_NANOS_MAX);
+            if (!learned.accepted()) {
+                throw new IOException("what is given from instance " + first + " on, of log " + logId
+                        + ", is of another log than this learner's, or not what acceptors have decided");
+            }
+            if (learned.next() >= first + batches.size()) {
+                return;
+            }
+            if (learned.hasRoom() && learned.next() < first) {
+                throw new IOException("instance " + learned.next() + " is needed before " + first);
+            }
+            rest(ROOM_WAIT_NANOS);
+        }
+    }
+}

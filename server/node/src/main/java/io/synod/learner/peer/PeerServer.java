@@ -1,0 +1,255 @@
+package io.synod.learner.peer;
+
+import io.synod.learner.Delivered;
+import io.synod.learner.LearnerSnapshot;
+import io.synod.learner.StoreDamage;
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.PositionGoneException;
+import io.synod.learner.storage.Checkpoint;
+import io.synod.learner.storage.CheckpointStore;
+import io.synod.learner.storage.Checkpoints;
+import io.synod.learner.storage.LearnerStore;
+import io.synod.learner.storage.RecordDamagedException;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import io.synod.protocol.Bytes;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a learner serves to others that catch up: {@code GET /peer/log?from=} the decided log from an instance on, a part at a
+ * time, and {@code GET /peer/snapshot} what it amounts to at one of the instances that {@code GET /peer/snapshots} lists. Both can be
+ * taken up where they broke off. {@code GET /peer/checkpoints} lists where applications begin again, a line each of instance and name (URL-encoded), and
+ * {@code GET /peer/checkpoint?instance=&name=} gives an application's bytes. Each answer names the log and the membership ({@link
+ * PeerMembership}). Where the cluster has a key, bodies are sealed ({@link PeerSeals}). A call that is refused throws
+ * {@link ProblemException} before it begins its answer. Thread-safe.
+ */
+public final class PeerServer {
+
+    static final String LOG_ID = "Synod-Log";
+    static final String INSTANCE = "Synod-Instance";
+    static final String CHECKSUM = "Synod-Checksum";
+    static final String LENGTH = "Synod-Length";
+
+    private static final long BYTES_MAX = 64L << 20;
+    private static final int TRANSFERS_MAX = 4;
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    private final DeliveredLog log;
+    private final LearnerStore store;
+    private final Checkpoints checkpoints;
+    private final PeerSeals seals;
+    private final PeerMembership membership;
+    private final Semaphore transfers = new Semaphore(TRANSFERS_MAX);
+
+    public PeerServer(DeliveredLog log, LearnerStore store, Checkpoints checkpoints, PeerSeals seals,
+            PeerMembership membership) {
+        this.seals = seals;
+        this.membership = membership;
+        this.log = log;
+        this.store = store;
+        this.checkpoints = checkpoints;
+    }
+
+    /** Writes what was decided from an instance on, in frames ({@link LogFrames}), as far as it goes and up to a bound. */
+    public void log(long from, PeerExchange exchange) throws IOException {
+        enter();
+        try {
+            Delivered delivered = first(from);
+            begin(exchange);
+            try (OutputStream body = seals.seal(exchange);
+                    DataOutputStream out = new DataOutputStream(new BufferedOutputStream(body, BUFFER_BYTES))) {
+                write(from, delivered, out);
+                out.flush();
+                PeerSeals.end(body);
+            }
+        } finally {
+            transfers.release();
+        }
+    }
+
+    private void write(long from, @Nullable Delivered first, DataOutputStream out) throws IOException {
+        Delivered delivered = first;
+        long written = 0;
+        long instance = from;
+        try {
+            while (delivered != null && written < BYTES_MAX) {
+                LogFrames.write(instance, delivered.batch(), out);
+                written += LogFrames.HEADER_BYTES + delivered.batch().length();
+                instance++;
+                delivered = log.get(instance);
+            }
+        } catch (PositionGoneException | RecordDamagedException e) {
+            // It went while it was sent, or cannot be read: the next request is told so.
+        }
+    }
+
+    private @Nullable Delivered first(long from) {
+        if (from < 1) {
+            throw ProblemException.badRequest("from is " + from + "; must be an instance from 1");
+        }
+        try {
+            return log.get(from);
+        } catch (PositionGoneException e) {
+            throw ProblemException.gone(e.getMessage() + "; take a snapshot");
+        } catch (RecordDamagedException e) {
+            throw ProblemException.unavailable(ProblemType.DAMAGED,
+                    "instance " + e.instance() + " is damaged here; take it from another learner");
+        }
+    }
+
+    /**
+     * Writes a snapshot.
+     *
+     * @param instance which; 0, as earlier versions ask, for that of the oldest beginning of an application, or else the newest
+     * @param offset how many bytes of it are left out, since they came before
+     */
+    public void snapshot(long instance, int offset,
+            PeerExchange exchange) throws IOException {
+        enter();
+        try {
+            LearnerSnapshot snapshot = instance == 0 ? beginning() : find(instance);
+            if (snapshot == null) {
+                throw ProblemException.notFound(ProblemType.NO_SNAPSHOT, "there is no such snapshot here");
+            }
+            Bytes state = snapshot.state();
+            if (offset < 0 || offset > state.length()) {
+                throw ProblemException.badRequest("offset is " + offset + " of " + state.length());
+            }
+            begin(exchange);
+            exchange.setHeader(INSTANCE, Long.toString(snapshot.instance()));
+            exchange.setHeader(LENGTH, Integer.toString(state.length()));
+            exchange.setHeader(CHECKSUM, Long.toHexString(state.checksum()));
+            try (OutputStream out = seals.seal(exchange)) {
+                out.write(state.slice(offset, state.length() - offset).toByteArray());
+                PeerSeals.end(out);
+            }
+        } finally {
+            transfers.release();
+        }
+    }
+
+    /**
+     * Lists the instances of the snapshots after which the log is here, the earliest first. None is after a checkpoint from which an application
+     * begins again: a learner that begins at any of them can give each application the log from its own on.
+     */
+    public void snapshots(PeerExchange exchange) throws IOException {
+        Optional<Long> beginning = beginnings().findFirst().map(Checkpoint::instance);
+        StoreDamage damage = store.damage();
+        Stream<Long> kept = store.snapshots().stream().filter(instance -> isFollowed(instance)
+                && instance < beginning.orElse(Long.MAX_VALUE) && (damage == null || instance > damage.last()));
+        list(Stream.concat(kept, beginning.stream()).map(String::valueOf), exchange);
+    }
+
+    /** Lists the newest checkpoint of each name, if the log from it on is here. */
+    public void checkpoints(PeerExchange exchange) throws IOException {
+        list(beginnings().map(checkpoint -> checkpoint.instance() + " "
+                + URLEncoder.encode(checkpoint.name(), StandardCharsets.UTF_8)), exchange);
+    }
+
+    private void list(Stream<String> listed, PeerExchange exchange)
+            throws IOException {
+        enter();
+        try {
+            byte[] lines = listed.map(line -> line + "\n").collect(Collectors.joining())
+                    .getBytes(StandardCharsets.US_ASCII);
+            begin(exchange);
+            exchange.setHeader(LENGTH, Integer.toString(lines.length));
+            try (OutputStream out = seals.seal(exchange)) {
+                out.write(lines);
+                PeerSeals.end(out);
+            }
+        } finally {
+            transfers.release();
+        }
+    }
+
+    private Stream<Checkpoint> beginnings() {
+        return checkpoints.newestOfEach().stream().filter(checkpoint -> isFollowed(checkpoint.instance()));
+    }
+
+    /** Writes the application's bytes of a checkpoint. */
+    public void checkpoint(long instance, String name,
+            PeerExchange exchange) throws IOException {
+        enter();
+        try {
+            CheckpointStore stored = checkpoints.store();
+            Checkpoint checkpoint = stored == null ? null : stored.at(name, instance);
+            if (stored == null || checkpoint == null) {
+                throw ProblemException.notFound(ProblemType.NO_CHECKPOINT,
+                        "there is no checkpoint at instance " + instance + " here");
+            }
+            begin(exchange);
+            exchange.setHeader(LENGTH, Long.toString(checkpoint.bytes()));
+            try (OutputStream out = seals.seal(exchange)) {
+                stored.writeTo(checkpoint, out);
+                PeerSeals.end(out);
+            }
+        } finally {
+            transfers.release();
+        }
+    }
+
+    /**
+     * A checkpoint before a snapshot, and of those from which applications begin again the oldest: a learner that begins there can give each of
+     * them the log from its own on.
+     */
+    private @Nullable LearnerSnapshot beginning() throws IOException {
+        Optional<Checkpoint> checkpoint = beginnings().findFirst();
+        if (checkpoint.isPresent()) {
+            return find(checkpoint.get().instance());
+        }
+        try {
+            LearnerSnapshot snapshot = store.snapshotAtOrBelow(Long.MAX_VALUE);
+            return snapshot != null && isFollowed(snapshot.instance()) ? snapshot : null;
+        } catch (RecordDamagedException e) {
+            return null;
+        }
+    }
+
+    /** Whether the log after an instance can be had here, as far as is known. */
+    private boolean isFollowed(long instance) {
+        StoreDamage damage = store.damage();
+        return instance + 1 >= log.first() && (damage == null || instance >= damage.last());
+    }
+
+    private @Nullable LearnerSnapshot find(long instance) throws IOException {
+        CheckpointStore stored = checkpoints.store();
+        Checkpoint checkpoint = stored == null ? null : stored.atOrBelow(instance);
+        if (stored != null && checkpoint != null && checkpoint.instance() == instance) {
+            return stored.state(checkpoint);
+        }
+        try {
+            LearnerSnapshot snapshot = store.snapshotAtOrBelow(instance);
+            return snapshot != null && snapshot.instance() == instance ? snapshot : null;
+        } catch (RecordDamagedException e) {
+            throw ProblemException.unavailable(ProblemType.DAMAGED,
+                    "the snapshot at instance " + e.instance() + " is damaged here; take another");
+        }
+    }
+
+    private void begin(PeerExchange exchange) {
+        exchange.setHeader("Content-Type", "application/octet-stream");
+        exchange.setHeader(LOG_ID, Long.toHexString(log.logId().value()));
+        membership.say(exchange);
+    }
+
+    private void enter() {
+        if (log.isSuspect()) {
+            throw ProblemException.unavailable(ProblemType.DOUBTED,
+                    "this learner stopped since its log may be wrong: " + log.stopped());
+        }
+        if (!transfers.tryAcquire()) {
+            throw ProblemException.overloaded("as many learners as may take the log at a time do");
+        }
+    }
+}

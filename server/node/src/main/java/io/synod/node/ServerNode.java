@@ -1,0 +1,279 @@
+package io.synod.node;
+
+import static io.synod.cluster.PaxosProperties.ACCEPTOR_CLIENTS_MAX;
+import static io.synod.cluster.PaxosProperties.HTTP_BUNDLE;
+import static io.synod.cluster.PaxosProperties.MAILBOX_TASKS_MAX;
+
+import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.KeyFollower;
+import io.synod.cluster.KeySource;
+import io.synod.cluster.PropertyValues;
+import io.synod.cluster.ServiceCalls;
+import io.synod.cluster.SpokenLevels;
+import io.synod.node.acceptor.AcceptorPart;
+import io.synod.node.client.ClientPart;
+import io.synod.node.learner.LearnerPart;
+import io.synod.node.part.HttpTokens;
+import io.synod.node.part.NodeCore;
+import io.synod.node.part.NodeDescription;
+import io.synod.node.part.NodeIdentity;
+import io.synod.node.part.RolePart;
+import io.synod.node.proposer.ProposerPart;
+import io.synod.node.status.NodeViews;
+import io.synod.node.status.RoleProbe;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.RoleType;
+import io.synod.role.Role;
+import io.synod.runtime.EventLoop;
+import io.synod.runtime.MemoryStorage;
+import io.synod.runtime.Node;
+import io.synod.runtime.NodeSettings;
+import io.synod.runtime.OutputSink;
+import io.synod.runtime.StorageEngine;
+import io.synod.runtime.StoreUnusableException;
+import io.synod.udp.NameResolver;
+import io.synod.udp.PeerDirectory;
+import io.synod.udp.UdpBindException;
+import io.synod.udp.UdpEndpoint;
+import io.synod.udp.UdpTransport;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node with the roles that its properties name: its stores, its socket and its loop. It needs no framework and opens no HTTP
+ * port; a service puts HTTP in front of the parts that this class hands out. Several nodes may run in one JVM.
+ *
+ * <pre>{@code
+ * try (ServerNode node = ServerNode.start(Map.of("paxos.role", "replica", "paxos.cluster.replica-count", "1"))) {
+ *     DeliveredLog log = node.learner().log();
+ * }
+ * }</pre>
+ *
+ * A node runs once. To restart it, close it and start another with the same properties. Thread-safe.
+ */
+public final class ServerNode implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(ServerNode.class);
+
+    /** A node must know every client that its acceptor sends to, and also the clients that only submit or ask. */
+    private static final int CLIENTS_PER_REGISTERED = 4;
+    private static final long STOP_SECONDS_MAX = 5;
+
+    private final NodeCore core;
+    private final UdpTransport transport;
+    private final StorageEngine storage;
+    private final List<RolePart> parts = new ArrayList<>();
+    private final NodeViews views;
+    private final DropLog dropLog;
+    /** What closes the stores, the last one opened first. */
+    private final Deque<Runnable> stores;
+
+    private ServerNode(NodeDescription description, UdpTransport transport, ServiceCalls calls, Deque<Runnable> stores)
+            throws IOException {
+        this.transport = transport;
+        this.stores = stores;
+        NodeIdentity identity = new NodeIdentity(description);
+        NodeType type = description.role();
+        var acceptor = type.hosts(RoleType.ACCEPTOR) ? AcceptorPart.recover(description, identity, stores::push) : null;
+        var proposer = type.hosts(RoleType.PROPOSER) ? ProposerPart.newRole(description, identity) : null;
+        var learner = type.hosts(RoleType.LEARNER) ? LearnerPart.recover(description, identity, stores::push) : null;
+        var client = type == NodeType.CLIENT ? ClientPart.newRole(description, identity) : null;
+        List<Role> roles = Stream.<@Nullable Role>of(acceptor == null ? null : acceptor.role(), proposer,
+                learner == null ? null : learner.role(), client).filter(Objects::nonNull).toList();
+        this.storage = acceptor == null ? new MemoryStorage() : acceptor.store();
+
+        List<OutputSink> sinks = new ArrayList<>();
+        Node node = new Node(settings(description, identity), roles, storage,
+                output -> sinks.forEach(sink -> sink.accept(output)), transport, identity.secureRandom());
+        EventLoop loop =
+                new EventLoop(node, transport, System::nanoTime, description.properties().get(MAILBOX_TASKS_MAX));
+        storage.attach(new LoggedCommits(loop));
+        transport.peers().setSilence(peer -> node.silentNanos(peer, System.nanoTime()));
+        this.core = new NodeCore(description, identity, node, loop,
+                new KeyFollower(description.keys(), node, loop, new KeyLog()));
+
+        if (acceptor != null) {
+            parts.add(new AcceptorPart(core, acceptor));
+        }
+        if (proposer != null) {
+            parts.add(new ProposerPart(core, proposer));
+        }
+        if (learner != null) {
+            parts.add(new LearnerPart(core, learner, calls));
+        }
+        if (client != null) {
+            parts.add(new ClientPart(core, client));
+        }
+        parts.forEach(part -> sinks.add(part.outputs()));
+        this.views = new NodeViews(loop, node, parts.stream().<RoleProbe<?>>map(RolePart::probe).toList());
+        this.dropLog = new DropLog(node, transport.endpoint());
+    }
+
+    /**
+     * Opens a node's stores, binds its socket and starts its loop. The node calls other learners over plain HTTP, with the token of
+     * {@code paxos.security.http-token-file} if that is set.
+     *
+     * @param properties the properties under {@code paxos}, by their names
+     * @throws ConfigurationException if a property is unknown or wrong
+     * @throws StoreUnusableException if a store is in use, damaged, or another node's
+     * @throws UdpBindException if the socket cannot be bound
+     */
+    public static ServerNode start(Map<String, String> properties) {
+        NodeDescription description = NodeDescription.of(PropertyValues.of(properties));
+        String bundle = description.properties().find(HTTP_BUNDLE);
+        if (bundle != null) {
+            throw HTTP_BUNDLE.refuse(bundle, "only a service has SSL bundles");
+        }
+        ServerNode node = open(description, new UdpTransport(new UdpEndpoint(description.udp()), peers(description)),
+                new ServiceCalls(HttpTokens.ownFile(description.properties()), null));
+        try {
+            node.loop().start("paxos-loop");
+        } catch (IOException e) {
+            node.close();
+            throw new UdpBindException(description.udp().bind(), e);
+        }
+        node.loopStarted();
+        return node;
+    }
+
+    /**
+     * Opens a node's stores, for a caller that carries the datagrams in its own way. That caller binds the socket, runs
+     * {@link #loop}, and then calls {@link #loopStarted}. If this method throws, no store stays open.
+     *
+     * @param calls how the node calls other learners
+     * @throws ConfigurationException if a property is wrong
+     * @throws StoreUnusableException if a store is in use, damaged, or another node's
+     */
+    public static ServerNode open(NodeDescription description, UdpTransport transport, ServiceCalls calls) {
+        Deque<Runnable> stores = new ArrayDeque<>();
+        try {
+            return new ServerNode(description, transport, calls, stores);
+        } catch (IOException e) {
+            stores.forEach(Runnable::run);
+            throw new StoreUnusableException("the store in " + description.learnerDirectory() + " cannot be used: " + e, e);
+        } catch (RuntimeException e) {
+            stores.forEach(Runnable::run);
+            throw e;
+        }
+    }
+
+    /** Returns the directory in which a node looks up its peers' addresses. It logs peers that go missing or move. */
+    public static PeerDirectory peers(NodeDescription description) {
+        return new PeerDirectory(description.cluster().addresses(), NameResolver.system(), (peer, before) -> {
+            if (peer.address() == null) {
+                log.warn("{} is missing: {}", peer.node(), peer.problem());
+            } else if (before != null) {
+                log.info("{} ({}) has moved from {} to {}", peer.node(), peer.configured(), before, peer.address());
+            }
+        });
+    }
+
+    private static NodeSettings settings(NodeDescription description, NodeIdentity identity) {
+        NodeSettings.Bounds usual = NodeSettings.Bounds.DEFAULT;
+        int clientsMax = CLIENTS_PER_REGISTERED * description.properties().get(ACCEPTOR_CLIENTS_MAX);
+        KeySource keys = description.keys();
+        return NodeSettings.of(description.role(), identity.nodeId().id(), identity.incarnation(),
+                description.clusterId(), description.layout(), description.datagramBytesMax())
+                .withBounds(usual.withClientsMax(Math.max(usual.clientsMax(), clientsMax)))
+                .withQuorums(description.quorums())
+                .withLevels(SpokenLevels.ofThisProcess())
+                .withKeys(keys == null ? null : keys.ring())
+                .withContinuation(description.continuation());
+    }
+
+    /** Starts the threads beside the loop, and says in the log who this node is and what is wrong with its surroundings. */
+    public void loopStarted() {
+        loop().whenEnded(() -> {
+            Throwable failure = loop().failure();
+            if (failure != null) {
+                log.error("The loop at UDP {} has failed: the node takes part no more until it is started again",
+                        core.description().udp().bind(), failure);
+            }
+        });
+        transport.peers().start();
+        dropLog.start();
+        core.keys().start();
+        parts.forEach(RolePart::start);
+        StartLog.write(core, transport);
+    }
+
+    /**
+     * Stops the node in good order, and closes its socket and stores. It waits up to 5 s for the loop. Closing a node again does
+     * nothing.
+     */
+    @Override
+    public synchronized void close() {
+        parts.forEach(RolePart::stop);
+        dropLog.close();
+        core.keys().close();
+        loop().stop();
+        try {
+            if (!loop().awaitEnd(TimeUnit.SECONDS.toNanos(STOP_SECONDS_MAX))) {
+                log.warn("The loop did not stop within {} s; the socket is closed under it", STOP_SECONDS_MAX);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        transport.close();
+        while (!stores.isEmpty()) {
+            stores.pop().run();
+        }
+    }
+
+    /** @throws IllegalStateException if this node has no acceptor */
+    public AcceptorPart acceptor() {
+        return part(AcceptorPart.class);
+    }
+
+    /** @throws IllegalStateException if this node has no proposer */
+    public ProposerPart proposer() {
+        return part(ProposerPart.class);
+    }
+
+    /** @throws IllegalStateException if this node has no learner */
+    public LearnerPart learner() {
+        return part(LearnerPart.class);
+    }
+
+    /** @throws IllegalStateException if this node is no client */
+    public ClientPart client() {
+        return part(ClientPart.class);
+    }
+
+    private <P extends RolePart> P part(Class<P> type) {
+        return parts.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow(
+                () -> new IllegalStateException(core.identity().nodeId() + " has no " + type.getSimpleName()));
+    }
+
+    public NodeCore core() {
+        return core;
+    }
+
+    public EventLoop loop() {
+        return core.loop();
+    }
+
+    public UdpTransport transport() {
+        return transport;
+    }
+
+    /** The store that the node's commits go to: the acceptor's, or else memory. */
+    public StorageEngine storage() {
+        return storage;
+    }
+
+    /** The newest views of the node's roles. */
+    public NodeViews views() {
+        return views;
+    }
+}

@@ -1,0 +1,130 @@
+package io.synod.node.acceptor;
+
+import static io.synod.cluster.PaxosProperties.ACCEPTOR_CLIENTS_MAX;
+import static io.synod.cluster.PaxosProperties.ACCEPTOR_FREE_BYTES_MIN;
+import static io.synod.cluster.PaxosProperties.ACCEPTOR_STORAGE;
+import static io.synod.cluster.PaxosProperties.QUORUM_TRIM_MIN;
+import static io.synod.cluster.PaxosProperties.STORED_INSTANCES_MAX;
+
+import io.synod.acceptor.Acceptor;
+import io.synod.acceptor.AcceptorRecovery;
+import io.synod.acceptor.AcceptorSettings;
+import io.synod.acceptor.AcceptorView;
+import io.synod.acceptor.storage.AcceptorStore;
+import io.synod.acceptor.storage.DurableAcceptorStore;
+import io.synod.acceptor.storage.MemoryAcceptorStore;
+import io.synod.acceptor.storage.TimedAcceptorStore;
+import io.synod.cluster.ClusterTiming;
+import io.synod.cluster.ConfigurationException;
+import io.synod.node.part.NodeCore;
+import io.synod.node.part.NodeDescription;
+import io.synod.node.part.NodeIdentity;
+import io.synod.node.part.RolePart;
+import io.synod.node.status.RoleProbe;
+import io.synod.protocol.RoleType;
+import io.synod.runtime.EventLoop;
+import io.synod.runtime.OutputSink;
+import io.synod.runtime.StoreUnusableException;
+import io.synod.storage.CommitTimes;
+import io.synod.storage.DiskWatch;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The acceptor of a node, with its store and the watches of its disk. Thread-safe. */
+public final class AcceptorPart implements RolePart {
+
+    /** An acceptor as its store has brought it back, before its node exists. */
+    public record Recovered(Acceptor role, AcceptorStore store, CommitTimes commitTimes) {}
+
+    private final Recovered acceptor;
+    private final AcceptorProbe probe;
+    private final AcceptorStatusLogger statusLogger;
+    private final Rejoins rejoins;
+    private final List<DiskWatch> watches;
+
+    public AcceptorPart(NodeCore core, Recovered acceptor) {
+        Acceptor role = acceptor.role();
+        EventLoop loop = core.loop();
+        this.acceptor = acceptor;
+        this.probe = new AcceptorProbe(role);
+        this.statusLogger = new AcceptorStatusLogger(core.description().id());
+        this.rejoins = new Rejoins(loop, role);
+        long freeBytesMin = core.description().properties().get(ACCEPTOR_FREE_BYTES_MIN);
+        this.watches = List.of(
+                new DiskWatch(ACCEPTOR_FREE_BYTES_MIN.name(), "the acceptor refuses new instances",
+                        acceptor.store()::freeBytes, freeBytesMin,
+                        nearlyFull -> loop.execute((_, _) -> role.diskNearlyFull(nearlyFull))),
+                // The acceptor trims before it is full, so that it refuses nothing because a learner is down.
+                new DiskWatch("twice " + ACCEPTOR_FREE_BYTES_MIN,
+                        "the acceptor trims what " + QUORUM_TRIM_MIN + " learners hold", acceptor.store()::freeBytes,
+                        2 * freeBytesMin, low -> loop.execute((_, _) -> role.diskLow(low))));
+    }
+
+    /**
+     * Opens the acceptor's store and reads the acceptor from it.
+     *
+     * @param closeLater is given what closes the store, before anything can fail
+     * @throws StoreUnusableException if the store is in use, damaged, or another node's
+     * @throws ConfigurationException if the store holds more than the properties allow
+     */
+    public static Recovered recover(NodeDescription description, NodeIdentity identity, Consumer<Runnable> closeLater) {
+        CommitTimes commitTimes = new CommitTimes();
+        AcceptorStore store = new TimedAcceptorStore(switch (description.properties().get(ACCEPTOR_STORAGE)) {
+            case DURABLE -> new DurableAcceptorStore(description.acceptorDirectory(), description.cluster().name(),
+                    description.id(), identity.drawStorageId(), identity.secureRandom(),
+                    description.role().hosts(RoleType.PROPOSER) ? description.id() : -1);
+            case MEMORY -> new MemoryAcceptorStore(identity.drawStorageId());
+        }, System::nanoTime, commitTimes);
+        closeLater.accept(store::close);
+        AcceptorRecovery recovery = store.recover();
+        long span = recovery.highest() - recovery.trimPoint();
+        if (span > description.storedInstancesMax()) {
+            throw STORED_INSTANCES_MAX.refuse(description.storedInstancesMax(),
+                    "must be " + span + " or more, since the store reaches that far above its trim point");
+        }
+        return new Recovered(new Acceptor(settings(description), recovery, identity.newRandom()), store, commitTimes);
+    }
+
+    static AcceptorSettings settings(NodeDescription description) {
+        ClusterTiming timing = description.timing();
+        return AcceptorSettings.of(description.id(), description.layout(), description.quorums())
+                .withTrimQuorum(description.trimQuorum(), description.trimMin())
+                .withTiming(timing.heartbeatInterval().toNanos(), timing.learnerLease().toNanos())
+                .withDatagramBytesMax(description.datagramBytesMax())
+                .withClientsMax(description.properties().get(ACCEPTOR_CLIENTS_MAX))
+                .withContinuation(description.continuation())
+                .withStored(description.storedInstancesMax(), description.storedBytesMax());
+    }
+
+    public AcceptorStore store() {
+        return acceptor.store();
+    }
+
+    public CommitTimes commitTimes() {
+        return acceptor.commitTimes();
+    }
+
+    public Rejoins rejoins() {
+        return rejoins;
+    }
+
+    @Override
+    public RoleProbe<AcceptorView> probe() {
+        return probe;
+    }
+
+    @Override
+    public OutputSink outputs() {
+        return statusLogger;
+    }
+
+    @Override
+    public void start() {
+        watches.forEach(DiskWatch::start);
+    }
+
+    @Override
+    public void stop() {
+        watches.forEach(DiskWatch::close);
+    }
+}

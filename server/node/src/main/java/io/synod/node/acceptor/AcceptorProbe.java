@@ -1,0 +1,60 @@
+package io.synod.node.acceptor;
+
+import io.synod.acceptor.Acceptor;
+import io.synod.acceptor.AcceptorView;
+import io.synod.acceptor.RejoinView;
+import io.synod.node.status.Condition;
+import io.synod.node.status.RoleProbe;
+import io.synod.protocol.RoleType;
+import io.synod.protocol.message.AcceptorBeacon.Status;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the acceptor, and whether it votes. */
+final class AcceptorProbe implements RoleProbe<AcceptorView> {
+
+    private final Acceptor acceptor;
+
+    AcceptorProbe(Acceptor acceptor) {
+        this.acceptor = acceptor;
+    }
+
+    @Override
+    public RoleType role() {
+        return RoleType.ACCEPTOR;
+    }
+
+    @Override
+    public AcceptorView view(long nowNanos) {
+        return acceptor.view(nowNanos);
+    }
+
+    @Override
+    public Condition quorum(AcceptorView view) {
+        return new Condition(view.status() == Status.VOTING && view.removed() == null, words(view));
+    }
+
+    @Override
+    public @Nullable String absence(AcceptorView view) {
+        return switch (view.status()) {
+            case FORMING -> null;
+            case VOTING -> view.rejoin().stage() == RejoinView.Stage.ADMITTED ? words(view) : view.removed();
+            case REJOINING, OUT -> words(view);
+        };
+    }
+
+    @Override
+    public @Nullable String removal(AcceptorView view) {
+        return view.removed();
+    }
+
+    /** Returns the reason of the acceptor's status, and what a new member waits for. */
+    static String reason(AcceptorView view) {
+        return view.rejoin().stage() != RejoinView.Stage.ADMITTED ? view.reason()
+                : view.reason() + ", and waits until learners hold all up to instance " + view.rejoin().last()
+                        + ", which was decided without it";
+    }
+
+    private static String words(AcceptorView view) {
+        return AcceptorStatusLogger.words(view.id(), view.status(), reason(view), view.rejoin().remedy());
+    }
+}

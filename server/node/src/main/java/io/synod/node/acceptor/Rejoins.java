@@ -1,0 +1,89 @@
+package io.synod.node.acceptor;
+
+import io.synod.acceptor.Acceptor;
+import io.synod.acceptor.AcceptorView;
+import io.synod.acceptor.RejoinView;
+import io.synod.acceptor.Remedy;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import io.synod.protocol.message.AcceptorBeacon;
+import io.synod.runtime.EventLoop;
+import io.synod.runtime.LoopUnavailableException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Lets an operator bring back an acceptor that has lost what it knew (rule S10). Any thread but the loop's may call. */
+public final class Rejoins {
+
+    private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+    /**
+     * How the acceptor stands.
+     *
+     * @param acceptor its id
+     * @param status whether it votes; {@code REJOINING} until the change of members is complete
+     * @param reason in words: what it waits for, or why it stays out
+     * @param storageId names this incarnation of its store
+     * @param waitsFor always empty, since it asks no other acceptor; there for programs that read it
+     * @param missing while the change is not complete: the first instance that it has not trimmed; otherwise 0
+     * @param last then the last instance that the members before it decided; otherwise 0
+     */
+    public record Standing(int acceptor, AcceptorBeacon.Status status, String reason, String storageId,
+            List<Integer> waitsFor, long missing, long last) {}
+
+    private record Answer(@Nullable String obstacle, Standing standing, Remedy remedy) {}
+
+    private final EventLoop loop;
+    private final Acceptor acceptor;
+
+    Rejoins(EventLoop loop, Acceptor acceptor) {
+        this.loop = loop;
+        this.acceptor = acceptor;
+    }
+
+    /**
+     * Tells how the acceptor stands.
+     *
+     * @throws ProblemException if the loop does not answer
+     */
+    public Standing standing() {
+        return ask(false).standing();
+    }
+
+    /**
+     * Tells the acceptor to rejoin by a change of members, and returns at once. Nothing changes where it rejoins already.
+     *
+     * @throws ProblemException if the acceptor is not out or cannot rejoin, or if the loop does not answer
+     */
+    public Standing rejoin() {
+        Answer answer = ask(true);
+        Standing standing = answer.standing();
+        if (answer.obstacle() != null) {
+            throw ProblemException.conflict(ProblemType.CANNOT_REJOIN,
+                    "acceptor " + standing.acceptor() + " cannot rejoin: " + answer.obstacle())
+                    .with("acceptorStatus", standing.status()).with("remedy", answer.remedy());
+        }
+        return standing;
+    }
+
+    private Answer ask(boolean rejoin) {
+        try {
+            return loop.call((nowNanos, effects) -> {
+                String obstacle = rejoin ? acceptor.rejoin(nowNanos, effects) : null;
+                AcceptorView view = acceptor.view(nowNanos);
+                return new Answer(obstacle, standing(view), view.rejoin().remedy());
+            }, ANSWER_NANOS_MAX);
+        } catch (LoopUnavailableException e) {
+            throw ProblemException.unavailable(e);
+        }
+    }
+
+    private static Standing standing(AcceptorView view) {
+        RejoinView rejoin = view.rejoin();
+        AcceptorBeacon.Status status =
+                rejoin.stage() == RejoinView.Stage.ADMITTED ? AcceptorBeacon.Status.REJOINING : view.status();
+        return new Standing(view.id(), status, AcceptorProbe.reason(view), view.storageId().toString(), List.of(),
+                rejoin.missing(), rejoin.last());
+    }
+}

@@ -1,0 +1,99 @@
+package io.synod.node.client;
+
+import static io.synod.cluster.PaxosProperties.CLIENT_DEADLINE;
+import static io.synod.cluster.PaxosProperties.CLIENT_IDLE_AFTER;
+import static io.synod.cluster.PaxosProperties.CLIENT_PROPOSER;
+import static io.synod.cluster.PaxosProperties.CLIENT_QUEUE_BYTES_MAX;
+import static io.synod.cluster.PaxosProperties.CLIENT_QUEUE_VALUES_MAX;
+import static io.synod.cluster.PaxosProperties.CLIENT_RESEND_MAX;
+import static io.synod.cluster.PaxosProperties.CLIENT_RESEND_MIN;
+import static io.synod.cluster.PaxosProperties.CLIENT_WINDOW;
+import static io.synod.cluster.PaxosProperties.CLIENT_WINDOW_BYTES;
+
+import io.synod.client.Client;
+import io.synod.client.ClientSettings;
+import io.synod.client.ClientView;
+import io.synod.cluster.ClusterTiming;
+import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.PropertyValues;
+import io.synod.cluster.Ranges;
+import io.synod.learner.LearnerSettings;
+import io.synod.node.part.NodeCore;
+import io.synod.node.part.NodeDescription;
+import io.synod.node.part.NodeIdentity;
+import io.synod.node.part.RolePart;
+import io.synod.node.status.RoleProbe;
+import io.synod.runtime.OutputSink;
+import io.synod.submission.ValueSubmissions;
+import java.time.Duration;
+
+/** The client of a node, through which other threads submit values. Thread-safe. */
+public final class ClientPart implements RolePart {
+
+    private final ClientSettings settings;
+    private final ClientProbe probe;
+    private final ClientStatusLogger statusLogger = new ClientStatusLogger();
+    private final ValueSubmissions submissions;
+
+    public ClientPart(NodeCore core, Client role) {
+        this.settings = settings(core.description());
+        this.probe = new ClientProbe(role, core.description().quorums());
+        this.submissions = new ValueSubmissions(role, core::loop);
+    }
+
+    /**
+     * Makes the client, before its node exists.
+     *
+     * @throws ConfigurationException if its properties do not fit each other or the cluster
+     */
+    public static Client newRole(NodeDescription description, NodeIdentity identity) {
+        return new Client(settings(description), identity.newRandom());
+    }
+
+    private static ClientSettings settings(NodeDescription description) {
+        PropertyValues properties = description.properties();
+        ClusterTiming timing = description.timing();
+        Duration idleAfter = properties.get(CLIENT_IDLE_AFTER);
+        Duration resendMin = properties.get(CLIENT_RESEND_MIN);
+        Duration resendMax = properties.get(CLIENT_RESEND_MAX);
+        if (resendMax.compareTo(resendMin) < 0) {
+            throw CLIENT_RESEND_MAX.refuse(resendMax.toMillis() + "ms",
+                    "must be " + CLIENT_RESEND_MIN + " or more, " + resendMin.toMillis() + "ms here");
+        }
+        LearnerSettings learner = LearnerSettings.ofClient(description.layout(), description.quorums())
+                .withTiming(timing.heartbeatInterval().toNanos(), timing.learnerLease().toNanos());
+        return ClientSettings.of(description.layout(), description.quorums())
+                .withLearner(learner)
+                .withLeaderTimeoutNanos(timing.leaderTimeout().toNanos())
+                .withProposer(Ranges.within(CLIENT_PROPOSER.name(), properties.get(CLIENT_PROPOSER), 0,
+                        description.layout().proposers() - 1))
+                .withWindow(properties.get(CLIENT_WINDOW), properties.get(CLIENT_WINDOW_BYTES))
+                .withQueue(properties.get(CLIENT_QUEUE_VALUES_MAX), properties.get(CLIENT_QUEUE_BYTES_MAX))
+                .withDatagramBytesMax(description.datagramBytesMax())
+                .withValueBytesMax(description.valueBytesMax())
+                .withDeadlineNanos(properties.get(CLIENT_DEADLINE).toNanos())
+                .withIdleNanos(idleAfter.isZero() ? Long.MAX_VALUE : idleAfter.toNanos())
+                .withResendNanos(resendMin.toNanos(), resendMax.toNanos());
+    }
+
+    public ClientSettings settings() {
+        return settings;
+    }
+
+    public ValueSubmissions submissions() {
+        return submissions;
+    }
+
+    @Override
+    public RoleProbe<ClientView> probe() {
+        return probe;
+    }
+
+    @Override
+    public OutputSink outputs() {
+        return output -> {
+            submissions.accept(output);
+            statusLogger.accept(output);
+        };
+    }
+}

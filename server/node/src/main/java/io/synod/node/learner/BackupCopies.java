@@ -1,0 +1,91 @@
+package io.synod.node.learner;
+
+import io.synod.storage.StoreFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The directories of the copies that backups fetch their files from, one for each backup that is under way. A copy keeps files on the
+ * disk that the learner needs no more, so one whose backup was killed goes when a later backup begins. Thread-safe.
+ */
+final class BackupCopies {
+
+    static final int COPIES_MAX = 16;
+    static final Duration UNUSED_MAX = Duration.ofHours(1);
+
+    private static final Pattern NAME = Pattern.compile("[0-9A-Za-z-]{0,64}");
+
+    private final Path area;
+    private final LongSupplier nanos;
+    /** When each copy was last used, by name, the least recently used first. */
+    private final LinkedHashMap<String, Long> usedNanos = new LinkedHashMap<>();
+    private final Set<String> locked = new HashSet<>();
+
+    /** @param area where the copies are made; what an earlier process left there is deleted */
+    BackupCopies(Path area, LongSupplier nanos) throws IOException {
+        this.area = area;
+        this.nanos = nanos;
+        StoreFiles.deleteTree(area);
+    }
+
+    /** Returns whether a copy may be called so. */
+    static boolean isName(String name) {
+        return NAME.matcher(name).matches();
+    }
+
+    /** Waits until nobody else has locked a name. Until {@link #unlock}, its copy does not go to make room for another. */
+    synchronized void lock(String name) throws InterruptedException {
+        while (!locked.add(name)) {
+            wait();
+        }
+    }
+
+    /** Ends {@link #lock}, which counts as a use of the copy. */
+    synchronized void unlock(String name) {
+        var _ = use(name);
+        locked.remove(name);
+        notifyAll();
+    }
+
+    /** Returns an empty directory for a copy, in place of a former copy of that name. */
+    synchronized Path begin(String name) throws IOException {
+        drop(name);
+        long now = nanos.getAsLong();
+        for (String other : List.copyOf(usedNanos.keySet())) {
+            boolean unused = now - usedNanos.getOrDefault(other, now) > UNUSED_MAX.toNanos();
+            if (!locked.contains(other) && (unused || usedNanos.size() >= COPIES_MAX)) {
+                drop(other);
+            }
+        }
+        usedNanos.put(name, now);
+        return Files.createDirectories(directory(name));
+    }
+
+    /** Returns the directory of a copy, which counts as its use; null if there is no such copy. */
+    synchronized @Nullable Path use(String name) {
+        if (!usedNanos.containsKey(name)) {
+            return null;
+        }
+        usedNanos.putLast(name, nanos.getAsLong());
+        return directory(name);
+    }
+
+    /** Deletes a copy, if it is there. */
+    synchronized void drop(String name) throws IOException {
+        StoreFiles.deleteTree(directory(name));
+        usedNanos.remove(name);
+    }
+
+    private Path directory(String name) {
+        return area.resolve("copy-" + name);
+    }
+}

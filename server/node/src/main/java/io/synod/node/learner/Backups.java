@@ -1,0 +1,225 @@
+package io.synod.node.learner;
+
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.storage.CheckpointStore;
+import io.synod.learner.storage.Checkpoints;
+import io.synod.learner.storage.CopyCheck;
+import io.synod.learner.storage.DurableLearnerStore;
+import io.synod.learner.storage.LearnerStore;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies what a learner holds, as files that a learner of a new cluster can start on. Each caller makes up a name for its copy.
+ * Earlier builds of the command line name no copy: they share one, get no checksums, and a large copy is not read for them.
+ * Thread-safe.
+ */
+public final class Backups {
+
+    /**
+     * The largest copy that is read for a caller that names none. Such callers wait one minute for the answer, and this much takes seconds.
+     */
+    public static final long UNNAMED_READ_BYTES_MAX = 128L << 20;
+
+    private static final Logger logger = LoggerFactory.getLogger(Backups.class);
+
+    /**
+     * A file of the copy.
+     *
+     * @param path below the learner's data directory
+     * @param sha256 of its bytes, in hexadecimal digits; null for a caller that names no copy
+     */
+    public record BackupFile(String path, long bytes, @Nullable String sha256) {}
+
+    /**
+     * A copy.
+     *
+     * @param cluster the cluster's name
+     * @param learner the learner's id
+     * @param log the log
+     * @param first the first instance in it; 0 if the copy was not read
+     * @param instance the last instance that is certainly in it
+     * @param continues log and instance, then the same of former logs: what {@code paxos.cluster.continues} is to be where a log begins
+     *     from it
+     */
+    public record Backup(String cluster, int learner, String log, long first, long instance, String continues,
+            List<BackupFile> files) {}
+
+    /** A copy on the disk, and the last instance that was durable before it was taken. */
+    private record Taken(Path directory, long stored) {}
+
+    private final String cluster;
+    private final int learner;
+    private final BackupCopies copies;
+    private final DeliveredLog log;
+    private final LearnerStore store;
+    private final Checkpoints checkpoints;
+
+    /**
+     * Deletes the copies that an earlier run left.
+     *
+     * @param directory the learner's data directory
+     */
+    public Backups(String cluster, int learner, Path directory, DeliveredLog log, LearnerStore store,
+            Checkpoints checkpoints) throws IOException {
+        this.cluster = cluster;
+        this.learner = learner;
+        this.copies = new BackupCopies(directory.resolve("backup"), System::nanoTime);
+        this.log = log;
+        this.store = store;
+        this.checkpoints = checkpoints;
+    }
+
+    /**
+     * Takes a copy in place of the former one of its name. The copy is made of links while the learner goes on, and is then read whole.
+     *
+     * @param name up to 64 letters, digits and hyphens; empty for the shared copy
+     * @throws ProblemException if the name is wrong, or if this learner has nothing sound to give
+     */
+    public Backup take(String name) throws InterruptedException {
+        lock(name);
+        try {
+            return offer(name);
+        } finally {
+            copies.unlock(name);
+        }
+    }
+
+    /**
+     * Drops the copy of a name, if there is one.
+     *
+     * @throws ProblemException if the name is wrong
+     */
+    public void release(String name) throws InterruptedException {
+        lock(name);
+        try {
+            drop(name);
+        } finally {
+            copies.unlock(name);
+        }
+    }
+
+    private void lock(String name) throws InterruptedException {
+        if (!BackupCopies.isName(name)) {
+            throw ProblemException.badRequest("copy is a name of up to 64 letters, digits and hyphens");
+        }
+        copies.lock(name);
+    }
+
+    private Backup offer(String name) {
+        if (!(store instanceof DurableLearnerStore durable)) {
+            throw ProblemException.conflict(ProblemType.NO_STORE, "this learner keeps its log in memory (paxos.learner.storage)");
+        }
+        if (!log.isMember()) {
+            throw ProblemException.conflict(ProblemType.STOPPED, log.stopped() + ": take the copy of a learner that is a member");
+        }
+        if (store.stored() < 1) {
+            throw ProblemException.conflict(ProblemType.NOT_DELIVERED, "nothing is stored here yet");
+        }
+        if (log.isSuspect() || store.damage() != null) {
+            throw ProblemException.conflict(ProblemType.DAMAGED,
+                    "what this learner stored is damaged or may be wrong: take the copy of another learner");
+        }
+        try {
+            return describe(name, link(name, durable));
+        } catch (IOException e) {
+            drop(name);
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
+                    "the copy failed: " + e.getMessage());
+        }
+    }
+
+    private synchronized Taken link(String name, DurableLearnerStore durable) throws IOException {
+        Path directory = copies.begin(name);
+        // The checkpoints come first, since one that is stored after the log was copied may lie beyond its end.
+        checkpoints.linkNewest(Files.createDirectory(directory.resolve(CheckpointStore.DIRECTORY)));
+        long stored = durable.stored();
+        durable.copyTo(directory.resolve("store"));
+        return new Taken(directory, stored);
+    }
+
+    private Backup describe(String name, Taken copy) throws IOException {
+        boolean named = !name.isEmpty();
+        List<BackupFile> files = files(copy.directory(), named);
+        if (!named && files.stream().mapToLong(BackupFile::bytes).sum() > UNNAMED_READ_BYTES_MAX) {
+            logger.warn("A backup gets a copy that was not checked, since its caller would not wait for that:"
+                    + " upgrade the command line");
+            return described(0, copy.stored(), files);
+        }
+        try {
+            CopyCheck.Held held = CopyCheck.read(copy.directory());
+            return described(held.first(), held.last(), files);
+        } catch (IOException e) {
+            drop(name);
+            logger.error("A backup was refused, since not all that is stored here can be read: {}", e.getMessage());
+            throw ProblemException.conflict(ProblemType.DAMAGED, "not all that this learner stored can be read (" + e.getMessage()
+                    + "): take the copy of another learner");
+        }
+    }
+
+    private Backup described(long first, long last, List<BackupFile> files) {
+        return new Backup(cluster, learner, log.logId().toString(), first, last,
+                log.continuedAfter(last).toString(), files);
+    }
+
+    private static List<BackupFile> files(Path directory, boolean withChecksums) throws IOException {
+        List<BackupFile> files = new ArrayList<>();
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
+                files.add(new BackupFile(directory.relativize(file).toString(), Files.size(file),
+                        withChecksums ? checksum(file) : null));
+            }
+        }
+        return files;
+    }
+
+    private static String checksum(Path file) throws IOException {
+        MessageDigest digest = sha256();
+        try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return HexFormat.of().formatHex(digest.digest());
+        }
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+
+    /** Returns a file of a copy, by its path as it was listed; null if the copy has no such file. */
+    public @Nullable Path file(String name, String path) {
+        Path directory = copies.use(name);
+        if (directory == null) {
+            return null;
+        }
+        Path file = directory.resolve(path).normalize();
+        return file.startsWith(directory) && Files.isRegularFile(file) ? file : null;
+    }
+
+    private void drop(String name) {
+        try {
+            copies.drop(name);
+        } catch (IOException e) {
+            logger.warn("The copy for a backup could not be deleted, and takes room until the next start: {}",
+                    e.toString());
+        }
+    }
+}

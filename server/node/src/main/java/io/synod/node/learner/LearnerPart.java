@@ -1,0 +1,263 @@
+package io.synod.node.learner;
+
+import static io.synod.cluster.PaxosProperties.CAN_TRIM;
+import static io.synod.cluster.PaxosProperties.CATCH_UP;
+import static io.synod.cluster.PaxosProperties.CHECKPOINTS_KEPT;
+import static io.synod.cluster.PaxosProperties.EXCLUDE_AFTER;
+import static io.synod.cluster.PaxosProperties.LEARNER_FREE_BYTES_MIN;
+import static io.synod.cluster.PaxosProperties.LEARNER_STORAGE;
+import static io.synod.cluster.PaxosProperties.MEMORY_BYTES;
+import static io.synod.cluster.PaxosProperties.MEMORY_INSTANCES;
+import static io.synod.cluster.PaxosProperties.RETENTION_AGE;
+import static io.synod.cluster.PaxosProperties.RETENTION_BYTES;
+import static io.synod.cluster.PaxosProperties.RETENTION_INSTANCES;
+import static io.synod.cluster.PaxosProperties.TRIM_EVERY;
+import static io.synod.cluster.PaxosProperties.TRIM_EVERY_BYTES;
+
+import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.PropertyValues;
+import io.synod.cluster.ServiceCalls;
+import io.synod.cluster.SpokenLevels;
+import io.synod.cluster.StorageKind;
+import io.synod.learner.Learner;
+import io.synod.learner.LearnerRecovery;
+import io.synod.learner.LearnerSettings;
+import io.synod.learner.LearnerView;
+import io.synod.learner.SuspectLog;
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.peer.CatchUpClient;
+import io.synod.learner.peer.PeerMembership;
+import io.synod.learner.peer.PeerSeals;
+import io.synod.learner.peer.PeerServer;
+import io.synod.learner.storage.CheckpointStore;
+import io.synod.learner.storage.Checkpoints;
+import io.synod.learner.storage.DurableLearnerStore;
+import io.synod.learner.storage.LearnerStore;
+import io.synod.learner.storage.MemoryLearnerStore;
+import io.synod.learner.storage.Retention;
+import io.synod.node.part.NodeCore;
+import io.synod.node.part.NodeDescription;
+import io.synod.node.part.NodeIdentity;
+import io.synod.node.part.RolePart;
+import io.synod.node.status.RoleProbe;
+import io.synod.node.status.StoreProbe;
+import io.synod.protocol.RoleType;
+import io.synod.protocol.membership.Continuation;
+import io.synod.runtime.EventLoop;
+import io.synod.runtime.OutputSink;
+import io.synod.runtime.StoreUnusableException;
+import io.synod.storage.CommitTimes;
+import io.synod.storage.DiskWatch;
+import io.synod.storage.StoreIdentity;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** The learner of a node, with its store, its delivered log, its checkpoints and its way to catch up. Thread-safe. */
+public final class LearnerPart implements RolePart {
+
+    /** A learner waits so many heartbeats for each learner with a lower id before it asks for a trim by itself. */
+    private static final long OTHERS_FIRST_BEACONS = 3;
+
+    /** A learner as its store has brought it back, before its node exists. */
+    public record Recovered(Learner role, LearnerStore store, CommitTimes commitTimes) {}
+
+    private final Recovered learner;
+    private final Checkpoints checkpoints;
+    private final DeliveredLog log;
+    private final ReadPoints readPoints;
+    private final Trims trims;
+    private final Backups backups;
+    private final PeerServer peerServer;
+    private final CatchUpClient catchUp;
+    private final DiskWatch diskWatch;
+    private final LearnerOutputs outputs;
+    private final LearnerProbe probe;
+
+    /**
+     * Builds the part, and opens the checkpoints.
+     *
+     * @param calls how other learners are called
+     * @throws ConfigurationException if an address of another learner is wrong
+     * @throws IOException if the copies of earlier backups cannot be deleted
+     */
+    public LearnerPart(NodeCore core, Recovered learner, ServiceCalls calls) throws IOException {
+        NodeDescription description = core.description();
+        Learner role = learner.role();
+        LearnerStore store = learner.store();
+        EventLoop loop = core.loop();
+        this.learner = learner;
+        this.checkpoints = openCheckpoints(description);
+        this.log = openLog(description, loop);
+        store.attach(new LearnerStoreReports(role, loop, checkpoints, core.identity().secureRandom()));
+        this.readPoints = new ReadPoints(role, loop, log);
+        LearnerSettings settings = settings(description);
+        // No acceptor takes a learner for gone before its lease is over.
+        Duration excludeAfter = Duration.ofNanos(Math.max(settings.trim().goneNanos(), settings.leaseNanos()));
+        TrimRequests trimRequests = new TrimRequests(role);
+        this.trims = new Trims(loop, trimRequests, description.id(),
+                () -> core.node().memberships().newest().layout().learners(), excludeAfter);
+        this.backups = new Backups(description.cluster().name(), description.id(), description.learnerDirectory(), log,
+                store, checkpoints);
+        PeerSeals seals = new PeerSeals(core.keys()::ring, description.clusterId(), core.identity().secureRandom());
+        PeerMembership membership = new PeerMembership(core.node()::memberships, SpokenLevels.ofThisProcess());
+        this.peerServer = new PeerServer(log, store, checkpoints, seals, membership);
+        this.catchUp = new CatchUpClient(role, loop, new LearnerPeers(description, core.node()), calls, checkpoints,
+                seals, membership);
+        this.diskWatch = new DiskWatch(LEARNER_FREE_BYTES_MIN.name(), "the learner delivers nothing more",
+                store::freeBytes, description.properties().get(LEARNER_FREE_BYTES_MIN),
+                nearlyFull -> loop.execute((_, _) -> {
+                    role.diskNearlyFull(nearlyFull);
+                    log.pause(nearlyFull ? Learner.DISK_NEARLY_FULL : null);
+                }));
+        this.outputs = new LearnerOutputs(role, log, store, trimRequests, readPoints, catchUp);
+        this.probe = new LearnerProbe(role, description.quorums());
+    }
+
+    /**
+     * Opens the learner's store and reads the learner from it.
+     *
+     * @param closeLater is given what closes the store, before anything can fail
+     * @throws StoreUnusableException if the store is in use, damaged, or another node's
+     */
+    public static Recovered recover(NodeDescription description, NodeIdentity identity, Consumer<Runnable> closeLater) {
+        PropertyValues properties = description.properties();
+        CommitTimes commitTimes = new CommitTimes();
+        LearnerStore store = switch (properties.get(LEARNER_STORAGE)) {
+            case DURABLE -> new DurableLearnerStore(description.learnerDirectory(),
+                    StoreIdentity.draw(description.cluster().name(), RoleType.LEARNER, description.id(),
+                            identity.drawStorageId(), identity.secureRandom()),
+                    new Retention(properties.get(RETENTION_INSTANCES), properties.get(RETENTION_BYTES),
+                            properties.get(RETENTION_AGE).toMillis()),
+                    System::currentTimeMillis, commitTimes, description.continuation());
+            case MEMORY -> new MemoryLearnerStore(identity.drawStorageId());
+        };
+        closeLater.accept(store::close);
+        LearnerSettings settings = settings(description);
+        LearnerRecovery recovery = store.recover();
+        try {
+            return new Recovered(new Learner(settings, recovery, identity.newRandom()), store, commitTimes);
+        } catch (IllegalArgumentException e) {
+            throw new StoreUnusableException("the store in " + store.state().directory()
+                    + " is damaged, and what is left of it is not used: " + e.getMessage(), e);
+        }
+    }
+
+    private static LearnerSettings settings(NodeDescription description) {
+        PropertyValues properties = description.properties();
+        long heartbeatNanos = description.timing().heartbeatInterval().toNanos();
+        // Only a learner that was told to trim is refused with more than half of what acceptors store.
+        long every = Math.min(properties.get(TRIM_EVERY), description.storedInstancesMax() / 2);
+        long everyBytes = Math.min(properties.get(TRIM_EVERY_BYTES), description.storedBytesMax() / 2);
+        long slack = Math.min(LearnerSettings.Trim.NEVER.slackInstances(), every / 2);
+        // Where every learner may ask, one does, and the acceptors' beacons show the others that it was done.
+        long beacons = properties.find(CAN_TRIM) == null ? OTHERS_FIRST_BEACONS * description.id() : 0;
+        return LearnerSettings.of(description.id(), description.layout(), description.quorums())
+                .withTiming(heartbeatNanos, description.timing().learnerLease().toNanos())
+                .withCatchUp(properties.get(CATCH_UP))
+                .withStoring(LearnerSettings.Storing.MEMORY
+                        .withDurable(properties.get(LEARNER_STORAGE) == StorageKind.DURABLE))
+                .withTrim(new LearnerSettings.Trim(properties.get(CAN_TRIM), every, everyBytes, slack,
+                        properties.get(EXCLUDE_AFTER).toNanos(), beacons * heartbeatNanos));
+    }
+
+    /** A learner in memory keeps no checkpoints. */
+    private Checkpoints openCheckpoints(NodeDescription description) {
+        PropertyValues properties = description.properties();
+        if (properties.get(LEARNER_STORAGE) == StorageKind.MEMORY) {
+            return Checkpoints.NONE;
+        }
+        long freeBytesMin = properties.get(LEARNER_FREE_BYTES_MIN);
+        return new Checkpoints(new CheckpointStore(description.learnerDirectory().resolve(CheckpointStore.DIRECTORY),
+                properties.get(CHECKPOINTS_KEPT), () -> log().logId(), () -> store().freeBytes() - freeBytesMin,
+                System::currentTimeMillis, description.continuation()));
+    }
+
+    private DeliveredLog openLog(NodeDescription description, EventLoop loop) {
+        Learner role = learner.role();
+        DeliveredLog opened = new DeliveredLog(description.properties().get(MEMORY_INSTANCES),
+                description.properties().get(MEMORY_BYTES), store(), checkpoints);
+        Continuation former = description.continuation();
+        // Until acceptors name the new log, what is stored belongs to the former log.
+        opened.nameLog(former != null && !role.logId().isKnown() && store().stored() > 0 ? former.log() : role.logId());
+        opened.takesOver(former);
+        SuspectLog suspect = role.suspectLog();
+        if (suspect != null) {
+            opened.stop(suspect.text(), true);
+        }
+        // A node that has failed delivers nothing more, and its readers must not take the log for merely idle.
+        loop.whenEnded(() -> {
+            Throwable failure = loop.failure();
+            if (failure != null) {
+                opened.stop("the learner has failed: " + failure.getMessage(), opened.isSuspect());
+            }
+        });
+        return opened;
+    }
+
+    /** The role itself, which only the loop's thread may touch. */
+    public Learner role() {
+        return learner.role();
+    }
+
+    public LearnerStore store() {
+        return learner.store();
+    }
+
+    public StoreProbe storeProbe() {
+        return new LearnerStoreProbe(store());
+    }
+
+    public CommitTimes commitTimes() {
+        return learner.commitTimes();
+    }
+
+    public DeliveredLog log() {
+        return log;
+    }
+
+    public Checkpoints checkpoints() {
+        return checkpoints;
+    }
+
+    public ReadPoints readPoints() {
+        return readPoints;
+    }
+
+    public Trims trims() {
+        return trims;
+    }
+
+    public Backups backups() {
+        return backups;
+    }
+
+    /** Serves the learners that catch up from this one. */
+    public PeerServer peerServer() {
+        return peerServer;
+    }
+
+    @Override
+    public RoleProbe<LearnerView> probe() {
+        return probe;
+    }
+
+    @Override
+    public OutputSink outputs() {
+        return outputs;
+    }
+
+    @Override
+    public void start() {
+        diskWatch.start();
+        catchUp.start();
+    }
+
+    @Override
+    public void stop() {
+        readPoints.end("the node is about to end");
+        catchUp.stop();
+        diskWatch.close();
+        log.close();
+    }
+}

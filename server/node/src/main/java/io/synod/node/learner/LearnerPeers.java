@@ -1,0 +1,65 @@
+package io.synod.node.learner;
+
+import static io.synod.cluster.PaxosProperties.HTTP_BUNDLE;
+import static io.synod.cluster.PaxosProperties.LEARNER_PEERS;
+
+import io.synod.cluster.ConfigurationException;
+import io.synod.node.part.NodeDescription;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.membership.Member;
+import io.synod.runtime.Node;
+import io.synod.udp.PeerAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Says where the other learners serve HTTP: as {@code paxos.learner.peers} has it, or else by the present members' addresses. */
+final class LearnerPeers implements Supplier<List<URI>> {
+
+    private final NodeDescription description;
+    private final Node node;
+    private final List<URI> configured = new ArrayList<>();
+
+    /** @throws ConfigurationException if a configured address is wrong */
+    LearnerPeers(NodeDescription description, Node node) {
+        this.description = description;
+        this.node = node;
+        for (String text : description.properties().get(LEARNER_PEERS)) {
+            configured.add(peer(LEARNER_PEERS + "[" + configured.size() + "]", text));
+        }
+    }
+
+    @Override
+    public List<URI> get() {
+        if (!configured.isEmpty()) {
+            return configured;
+        }
+        List<URI> peers = new ArrayList<>();
+        String scheme = description.properties().find(HTTP_BUNDLE) == null ? "http://" : "https://";
+        for (Member other : node.memberships().learners()) {
+            PeerAddress address = other.address().isEmpty()
+                    ? description.cluster().addresses().get(description.layout().learner(other.id()))
+                    : PeerAddress.parse(other.address());
+            if (other.id() != description.id() && address != null) {
+                String host = address.host().contains(":") ? "[" + address.host() + "]" : address.host();
+                peers.add(URI.create(scheme + host + ":" + (address.port() + NodeType.HTTP_ABOVE_UDP)));
+            }
+        }
+        return peers;
+    }
+
+    private static URI peer(String property, String text) {
+        try {
+            URI peer = new URI(text.strip());
+            if (("http".equals(peer.getScheme()) || "https".equals(peer.getScheme())) && peer.getHost() != null) {
+                return peer;
+            }
+        } catch (URISyntaxException e) {
+            // A text that is no URI is refused below.
+        }
+        throw new ConfigurationException(property, text,
+                "must be http://host:port or https://host:port, such as http://10.0.0.5:8801");
+    }
+}

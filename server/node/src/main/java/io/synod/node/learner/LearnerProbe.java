@@ -1,0 +1,61 @@
+package io.synod.node.learner;
+
+import io.synod.learner.Learner;
+import io.synod.learner.LearnerView;
+import io.synod.node.status.Condition;
+import io.synod.node.status.RoleProbe;
+import io.synod.protocol.Quorums;
+import io.synod.protocol.RoleType;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the learner in the {@code paxos} endpoint and in health. */
+final class LearnerProbe implements RoleProbe<LearnerView> {
+
+    private final Learner learner;
+    private final Quorums quorums;
+
+    LearnerProbe(Learner learner, Quorums quorums) {
+        this.learner = learner;
+        this.quorums = quorums;
+    }
+
+    @Override
+    public RoleType role() {
+        return RoleType.LEARNER;
+    }
+
+    @Override
+    public LearnerView view(long nowNanos) {
+        return learner.view(nowNanos);
+    }
+
+    @Override
+    public Condition quorum(LearnerView view) {
+        long speaking = view.acceptors().stream().filter(LearnerView.AcceptorView::speaks).count();
+        String known = speaking + " of " + view.acceptors().size() + " acceptors answer";
+        return switch (view.state()) {
+            case STARTING, CURRENT, BEHIND, CATCHING_UP ->
+                    view.detail() != null
+                            ? Condition.notOk(view.detail())
+                            : speaking >= quorums.phase2()
+                                    ? Condition.ok(known)
+                                    : Condition.notOk(known + ", " + quorums.phase2() + " are needed");
+            case NO_MEMBER, BELOW_TRIM, HASH_DIFFERS, TWO_VALUES, OTHER_LOG, STORE_FAILED ->
+                    Condition
+                            .notOk("delivers no more (" + view.state().name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                                    + "): " + view.detail());
+        };
+    }
+
+    @Override
+    public @Nullable String absence(LearnerView view) {
+        return removal(view);
+    }
+
+    /** One that has nothing of the log waits to be added, for which it must be ready. */
+    @Override
+    public @Nullable String removal(LearnerView view) {
+        return view.state() == LearnerView.State.NO_MEMBER && view.delivered() > 0 ? view.detail() : null;
+    }
+}

@@ -1,0 +1,145 @@
+package io.synod.node.learner;
+
+import io.synod.learner.Learner;
+import io.synod.learner.ReadPoint;
+import io.synod.learner.ReadWait;
+import io.synod.learner.log.DeliveredLog;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import io.synod.runtime.EventLoop;
+import io.synod.runtime.LoopUnavailableException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets requests wait for the learner's read points. All that were given the same question wait at one place, so the loop wakes
+ * one thread however many wait, and what it keeps does not grow with those that gave up. Thread-safe.
+ */
+public final class ReadPoints {
+
+    private static final long STATE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final Learner learner;
+    private final EventLoop loop;
+    private final DeliveredLog delivered;
+    /** By the number of the question; there are two at most, the one under way and the next. */
+    private final ConcurrentHashMap<Long, CompletableFuture<ReadPoint>> waiting = new ConcurrentHashMap<>();
+    private final LongAdder unanswered = new LongAdder();
+    private volatile LongConsumer latencyListener = _ -> {};
+    /** Why no point will follow any more; null as long as some may. */
+    private volatile @Nullable String over;
+    /** Why no point is given for now; null while points are. */
+    private volatile @Nullable String refused;
+
+
+    ReadPoints(Learner learner, EventLoop loop, DeliveredLog delivered) {
+        this.loop = loop;
+        this.delivered = delivered;
+        this.learner = learner;
+    }
+
+    /** From now on the listener is told how many nanoseconds each read waited that got its point. */
+    public void setLatencyListener(LongConsumer listener) {
+        latencyListener = listener;
+    }
+
+    /** How many reads got no point. */
+    public long unanswered() {
+        return unanswered.sum();
+    }
+
+    /**
+     * Waits until the learner has delivered all that was delivered anywhere before this call.
+     *
+     * @return where the learner is then
+     * @throws ProblemException if that did not happen in time or cannot happen any more; it says what is missing
+     */
+    public ReadPoint await(long waitMillis) throws InterruptedException {
+        try {
+            ReadPoint point = awaitNanos(TimeUnit.MILLISECONDS.toNanos(waitMillis));
+            if (point == null) {
+                throw late(loop.call((_, _) -> learner.readWait(), STATE_NANOS_MAX), waitMillis);
+            }
+            return point;
+        } catch (LoopUnavailableException e) {
+            String stopped = delivered.stopped();
+            throw stopped == null ? ProblemException.unavailable(e)
+                    : ProblemException.unavailable(ProblemType.STOPPED, "this learner delivers no more: " + stopped);
+        }
+    }
+
+    private ProblemException late(ReadWait wait, long waitMillis) {
+        String paused = delivered.paused();
+        return wait.isAnswered()
+                ? ProblemException.unavailable(ProblemType.NOT_DELIVERED, "within " + waitMillis + " ms this learner has delivered up to"
+                        + " instance " + wait.delivered() + ", and must have delivered instance " + wait.instance()
+                        + (paused == null ? "" : "; " + paused))
+                : ProblemException.unavailable(ProblemType.NO_QUORUM, "within " + waitMillis + " ms " + wait.answers()
+                        + " acceptors told this learner what they accepted, and " + wait.answersNeeded() + " must");
+    }
+
+    /** Returns null if no read point came in time. */
+    private @Nullable ReadPoint awaitNanos(long waitNanos) throws InterruptedException {
+        long start = System.nanoTime();
+        ReadPoint point = null;
+        try {
+            point = loop.call((_, _) -> ask(), waitNanos).get(start + waitNanos - System.nanoTime(),
+                    TimeUnit.NANOSECONDS);
+            latencyListener.accept(System.nanoTime() - start);
+        } catch (TimeoutException e) {
+            // The caller is answered with null.
+        } catch (ExecutionException e) {
+            throw new LoopUnavailableException(String.valueOf(over == null ? refused : over), e);
+        } finally {
+            if (point == null) {
+                unanswered.increment();
+            }
+        }
+        return point;
+    }
+
+    private CompletableFuture<ReadPoint> ask() {
+        CompletableFuture<ReadPoint> point =
+                waiting.computeIfAbsent(learner.askReadPoint(), _ -> new CompletableFuture<>());
+        if (over != null || refused != null) {
+            fail();
+        }
+        return point;
+    }
+
+    /** Called on the loop's thread. */
+    void onReadPoint(ReadPoint point) {
+        CompletableFuture<ReadPoint> served = waiting.remove(point.question());
+        if (served != null) {
+            served.completeAsync(() -> point, Thread::startVirtualThread);
+        }
+    }
+
+    /** No point will follow any more: callers that wait are told so, and so are those that come later. */
+    public void end(String reason) {
+        over = reason;
+        fail();
+    }
+
+    /**
+     * Gives no point for now, or gives points again.
+     *
+     * @param reason why not; null to give them
+     */
+    void refuse(@Nullable String reason) {
+        refused = reason;
+        if (reason != null) {
+            fail();
+        }
+    }
+
+    private void fail() {
+        waiting.values().removeIf(point -> point.completeExceptionally(new IllegalStateException(over)));
+    }
+}

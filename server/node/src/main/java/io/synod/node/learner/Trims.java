@@ -1,0 +1,142 @@
+package io.synod.node.learner;
+
+import io.synod.learner.TrimOutcome;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import io.synod.runtime.EventLoop;
+import io.synod.runtime.LoopUnavailableException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Lets an operator ask the acceptors to trim now. They drop only what the trim quorum of learners holds (rule S9). Thread-safe. */
+public final class Trims {
+
+    private static final Logger log = LoggerFactory.getLogger(Trims.class);
+
+    /**
+     * What was asked, and how far it came.
+     *
+     * @param instance the instance asked for
+     * @param acceptors how far each acceptor has trimmed, by id; -1 for one that did not answer
+     * @param learners what each learner holds as far as the acceptors were told, by id
+     * @param excluded the ids of learners that acceptors do not wait for
+     * @param notExcluded whom acceptors wait for though they were asked not to, and which of them
+     */
+    public record Trimmed(long instance, List<Long> acceptors, List<Long> learners, List<Integer> excluded,
+            List<TrimOutcome.NotExcluded> notExcluded) {}
+
+    private final EventLoop loop;
+    private final TrimRequests requests;
+    private final int learner;
+    private final IntSupplier learners;
+    private final Duration excludeAfter;
+
+    /**
+     * @param learners one more than the highest id of a learner, which may change
+     * @param excludeAfter how long acceptors must have missed a learner before they trim without it
+     */
+    Trims(EventLoop loop, TrimRequests requests, int learner, IntSupplier learners, Duration excludeAfter) {
+        this.learners = learners;
+        this.excludeAfter = excludeAfter;
+        this.loop = loop;
+        this.requests = requests;
+        this.learner = learner;
+    }
+
+    /**
+     * Asks the acceptors to drop all up to an instance, and returns when they have done so.
+     *
+     * @param instance the instance, in decimal digits
+     * @param exclude the ids of learners not to wait for, with commas between them; null for none. A learner is excluded only after
+     *     {@code paxos.learner.exclude-after} of silence, and only until it reports again
+     * @param audit is told in words what is asked for, once that is understood
+     * @throws ProblemException if the request is wrong or not allowed, or when it is known who is in the way
+     */
+    public Trimmed trim(String instance, @Nullable String exclude, Consumer<String> audit) throws InterruptedException {
+        long number = parse(instance);
+        if (number < 1) {
+            throw ProblemException.badRequest("instance is '" + instance + "'; must be a whole number from 1");
+        }
+        List<Integer> excluded = excluded(exclude);
+        if (exclude != null && excluded.isEmpty()) {
+            throw ProblemException.badRequest("exclude is '" + exclude + "'; must be ids of other learners than " + learner + ", below "
+                    + learners.getAsInt() + ", with commas between them");
+        }
+        audit.accept("instance=" + number + (excluded.isEmpty() ? "" : " exclude=" + exclude));
+        excluded.forEach(id -> log.warn("By request, acceptors are asked to trim without learner {}, if it has not"
+                + " reported for a while; when it comes back it takes the log from another learner", id));
+        try {
+            return answer(requests.trim(loop, number, excluded));
+        } catch (LoopUnavailableException e) {
+            throw ProblemException.unavailable(e);
+        }
+    }
+
+    private static long parse(String instance) {
+        try {
+            return Long.parseLong(instance);
+        } catch (NumberFormatException e) {
+            return 0;
+        }
+    }
+
+    private Trimmed answer(TrimOutcome outcome) {
+        return switch (outcome.kind()) {
+            case TRIMMED -> new Trimmed(outcome.instance(), outcome.trimPoints(), outcome.held(), outcome.excluded(),
+                    outcome.notExcluded());
+            case BLOCKED -> throw withState(blocked(outcome), outcome);
+            case NOT_ANSWERED -> throw withState(ProblemException.unavailable(ProblemType.NO_QUORUM,
+                    "too few acceptors answered; those that got the request trim when the learners hold instance "
+                            + outcome.instance()),
+                    outcome);
+            case NOT_ALLOWED -> throw new ProblemException(HttpURLConnection.HTTP_FORBIDDEN, ProblemType.MAY_NOT_TRIM,
+                    "learner " + learner + " may not ask for a trim; paxos.learner.can-trim=true allows it");
+        };
+    }
+
+    /** The learners that a request names; none if one of them is no other learner. */
+    private List<Integer> excluded(@Nullable String exclude) {
+        List<String> named = exclude == null ? List.of() : List.of(exclude.split(",", -1));
+        List<Integer> ids = IntStream.range(0, learners.getAsInt())
+                .filter(id -> id != learner && named.stream().anyMatch(name -> name.strip().equals("" + id))).boxed()
+                .toList();
+        return ids.size() == named.size() ? ids : List.of();
+    }
+
+    private ProblemException blocked(TrimOutcome outcome) {
+        String inTheWay = outcome.blocking().isEmpty()
+                ? "not every acceptor has been told yet that all learners hold it"
+                : outcome.blocking().stream()
+                        .map(id -> "learner " + id + " holds only up to instance " + outcome.held().get(id))
+                        .collect(Collectors.joining(", "));
+        return ProblemException.conflict(ProblemType.TRIM_BLOCKED,
+                "acceptors cannot trim up to instance " + outcome.instance() + ": " + inTheWay
+                        + (outcome.blocking().contains(learner)
+                                ? ". Ask again when it is delivered"
+                                : ". The request stands: they trim as learners come to hold it")
+                        + notExcluded(outcome))
+                .with("blocking", outcome.blocking());
+    }
+
+    private String notExcluded(TrimOutcome outcome) {
+        return outcome.notExcluded().stream()
+                .map(refused -> ". Learner " + refused.learner() + " is not excluded: acceptors "
+                        + refused.acceptors().stream().map(String::valueOf).collect(Collectors.joining(", "))
+                        + " had a report of it, or were started themselves, within the last " + excludeAfter.toSeconds()
+                        + " s (paxos.learner.exclude-after)")
+                .collect(Collectors.joining());
+    }
+
+    private static ProblemException withState(ProblemException problem, TrimOutcome outcome) {
+        return problem.with("acceptors", outcome.trimPoints()).with("learners", outcome.held())
+                .with("excluded", outcome.excluded()).with("notExcluded", outcome.notExcluded());
+    }
+}

@@ -1,0 +1,5 @@
+/** The learner's part of a node: its settings, its log lines, and the calls that it answers. */
+@NullMarked
+package io.synod.node.learner;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,150 @@
+package io.synod.node.part;
+
+import static io.synod.cluster.PaxosProperties.HTTP_TOKEN_FILE;
+import static io.synod.cluster.PaxosProperties.TOKENS;
+import static io.synod.cluster.PaxosProperties.TOKENS_FILE;
+
+import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.HttpToken;
+import io.synod.cluster.Property;
+import io.synod.cluster.PropertyValues;
+import io.synod.cluster.ServiceCalls;
+import io.synod.cluster.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads {@code paxos.security.tokens} and {@code paxos.security.tokens-file}. */
+public final class HttpTokens {
+
+    private static final int FILE_BYTES_MAX = 1 << 20;
+    /** Each request with a token is compared with all. */
+    private static final int ENTRIES_MAX = 1_000;
+
+    private HttpTokens() {}
+
+    /** Returns whether HTTP asks for tokens. */
+    public static boolean inForce(PropertyValues properties) {
+        return !properties.get(TOKENS).isEmpty() || properties.find(TOKENS_FILE) != null;
+    }
+
+    /**
+     * Reads all entries.
+     *
+     * @throws ConfigurationException naming what is wrong
+     */
+    public static List<HttpToken> read(PropertyValues properties) {
+        Path file = file(properties);
+        return read(properties, file == null ? null : bytes(file));
+    }
+
+    /** The file of entries; null if none is configured. */
+    public static @Nullable Path file(PropertyValues properties) {
+        return file(TOKENS_FILE, properties.find(TOKENS_FILE));
+    }
+
+    /**
+     * The file with the token that this service shows to others; null if none is configured.
+     *
+     * @throws ConfigurationException if there is no such file, or no token in it
+     */
+    public static @Nullable Path ownFile(PropertyValues properties) {
+        Path file = file(HTTP_TOKEN_FILE, properties.find(HTTP_TOKEN_FILE));
+        try {
+            if (file != null && ServiceCalls.readToken(file).length() < HttpToken.CHARS_MIN) {
+                throw HTTP_TOKEN_FILE.refuse(file, "it holds no token, which has " + HttpToken.CHARS_MIN
+                        + " characters or more");
+            }
+        } catch (IOException e) {
+            throw HTTP_TOKEN_FILE.refuse(file, "must be a file with one token: " + e.getMessage());
+        }
+        return file;
+    }
+
+    private static @Nullable Path file(Property<String> property, @Nullable String configured) {
+        if (configured == null) {
+            return null;
+        }
+        try {
+            if (!configured.isBlank()) {
+                return Path.of(configured).toAbsolutePath();
+            }
+        } catch (InvalidPathException e) {
+            // Refused below, as an empty one is.
+        }
+        throw property.refuse(configured, "must be the path of a file");
+    }
+
+    /**
+     * Reads a file of entries.
+     *
+     * @throws ConfigurationException if it cannot be read
+     */
+    public static byte[] bytes(Path file) {
+        try {
+            if (Files.size(file) <= FILE_BYTES_MAX) {
+                return Files.readAllBytes(file);
+            }
+        } catch (IOException e) {
+            throw TOKENS_FILE.refuse(file, "it cannot be read: " + e);
+        }
+        throw TOKENS_FILE.refuse(file, "must have at most " + FILE_BYTES_MAX + " bytes");
+    }
+
+    /**
+     * Reads all entries, those of the file from its bytes: one to a line, and nothing of a line after a {@code #}.
+     *
+     * @param file what the file holds; null if there is none
+     * @throws ConfigurationException naming what is wrong
+     */
+    public static List<HttpToken> read(PropertyValues properties, byte @Nullable [] file) {
+        List<HttpToken> tokens = new ArrayList<>();
+        List<String> listed = properties.get(TOKENS);
+        for (int i = 0; i < listed.size(); i++) {
+            add(tokens, TOKENS + "[" + i + "]", listed.get(i));
+        }
+        if (file != null) {
+            List<String> lines = text(properties, file).lines().toList();
+            for (int i = 0; i < lines.size(); i++) {
+                String line = lines.get(i).replaceFirst("#.*", "").strip();
+                if (!line.isEmpty()) {
+                    add(tokens, TOKENS_FILE + " (line " + (i + 1) + ")", line);
+                }
+            }
+        }
+        if (tokens.isEmpty() && inForce(properties)) {
+            throw TOKENS_FILE.refuse(properties.find(TOKENS_FILE),
+                    "it holds no token, so that nobody could do anything; write lines of NAME:ROLE:HASH");
+        }
+        return List.copyOf(tokens);
+    }
+
+    private static String text(PropertyValues properties, byte[] file) {
+        try {
+            return TextFile.decode(file, TextFile.Remarks.ANYWHERE);
+        } catch (IOException e) {
+            throw TOKENS_FILE.refuse(properties.find(TOKENS_FILE), "it cannot be read: " + e.getMessage());
+        }
+    }
+
+    private static void add(List<HttpToken> tokens, String property, String text) {
+        HttpToken token = HttpToken.parse(property, text);
+        for (HttpToken other : tokens) {
+            if (other.name().equals(token.name()) || Arrays.equals(other.hash(), token.hash())) {
+                throw new ConfigurationException(property, token.name() + ":...", other.name().equals(token.name())
+                        ? "another entry has that name; each must be there once"
+                        : "it is the token of " + other.name() + " too; each must be there once");
+            }
+        }
+        if (tokens.size() == ENTRIES_MAX) {
+            throw new ConfigurationException(property, token.name() + ":...",
+                    "there must be at most " + ENTRIES_MAX + " tokens");
+        }
+        tokens.add(token);
+    }
+}

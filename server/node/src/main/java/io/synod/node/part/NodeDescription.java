@@ -1,0 +1,275 @@
+package io.synod.node.part;
+
+import static io.synod.cluster.PaxosProperties.ACCEPTOR_DIRECTORY;
+import static io.synod.cluster.PaxosProperties.ACCEPTOR_STORAGE;
+import static io.synod.cluster.PaxosProperties.ALLOW_PLAINTEXT;
+import static io.synod.cluster.PaxosProperties.BATCH_DATAGRAMS_MAX;
+import static io.synod.cluster.PaxosProperties.BIND_ADDRESS;
+import static io.synod.cluster.PaxosProperties.CAN_TRIM;
+import static io.synod.cluster.PaxosProperties.DATAGRAM_BYTES_MAX;
+import static io.synod.cluster.PaxosProperties.HEARTBEAT_INTERVAL;
+import static io.synod.cluster.PaxosProperties.ID;
+import static io.synod.cluster.PaxosProperties.KEYS;
+import static io.synod.cluster.PaxosProperties.KEYS_MAX;
+import static io.synod.cluster.PaxosProperties.KEY_FILE;
+import static io.synod.cluster.PaxosProperties.LEADER_TIMEOUT;
+import static io.synod.cluster.PaxosProperties.LEARNER_DIRECTORY;
+import static io.synod.cluster.PaxosProperties.LEARNER_LEASE;
+import static io.synod.cluster.PaxosProperties.MEMORY_INSTANCES;
+import static io.synod.cluster.PaxosProperties.PORT;
+import static io.synod.cluster.PaxosProperties.QUORUM_PHASE1;
+import static io.synod.cluster.PaxosProperties.QUORUM_PHASE2;
+import static io.synod.cluster.PaxosProperties.QUORUM_TRIM;
+import static io.synod.cluster.PaxosProperties.QUORUM_TRIM_MIN;
+import static io.synod.cluster.PaxosProperties.RECEIVE_BUFFER;
+import static io.synod.cluster.PaxosProperties.ROLE;
+import static io.synod.cluster.PaxosProperties.SEND_BUFFER;
+import static io.synod.cluster.PaxosProperties.SESSIONS_MAX;
+import static io.synod.cluster.PaxosProperties.SESSION_EXPIRY_INSTANCES;
+import static io.synod.cluster.PaxosProperties.STORED_BYTES_MAX;
+import static io.synod.cluster.PaxosProperties.STORED_INSTANCES_MAX;
+import static io.synod.cluster.PaxosProperties.TRIM_EVERY;
+import static io.synod.cluster.PaxosProperties.TRIM_EVERY_BYTES;
+import static io.synod.cluster.PaxosProperties.VALUE_BYTES_MAX;
+import static io.synod.cluster.PaxosProperties.WINDOW_MAX;
+
+import io.synod.cluster.ClusterAddresses;
+import io.synod.cluster.ClusterFile;
+import io.synod.cluster.ClusterTiming;
+import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.KeySource;
+import io.synod.cluster.PaxosProperties;
+import io.synod.cluster.Property;
+import io.synod.cluster.PropertyValues;
+import io.synod.cluster.Ranges;
+import io.synod.cluster.StorageKind;
+import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.NodeId;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.Quorums;
+import io.synod.protocol.SessionLimits;
+import io.synod.protocol.membership.Continuation;
+import io.synod.udp.DatagramSizes;
+import io.synod.udp.PeerAddress;
+import io.synod.udp.UdpSettings;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who a node is in its cluster: its properties, checked and completed.
+ *
+ * @param properties the values of all properties
+ * @param role what the node is
+ * @param id its id
+ * @param cluster who belongs to the cluster
+ * @param quorums the acceptors' quorums
+ * @param trimQuorum how many learners must hold what is trimmed
+ * @param trimMin how many learners must hold what a nearly full acceptor trims
+ * @param timing the times that the cluster agrees on
+ * @param continuation what the log takes over from former logs; null for nothing
+ * @param udp how the node's socket is bound
+ * @param datagramBytesMax the largest datagram that the node sends
+ * @param keys what seals the node's datagrams; null for plain text
+ */
+public record NodeDescription(PropertyValues properties, NodeType role, int id, ClusterAddresses cluster,
+        Quorums quorums, int trimQuorum, int trimMin, ClusterTiming timing, @Nullable Continuation continuation,
+        UdpSettings udp, int datagramBytesMax, @Nullable KeySource keys) {
+
+    /** The disk is the real bound of a durable acceptor. So many instances take 128 MB of memory. */
+    private static final int DURABLE_INSTANCES_MAX = 1 << 25;
+    private static final long DURABLE_BYTES_MAX = 1L << 40;
+    private static final int MEMORY_INSTANCES_MAX = 1 << 20;
+    private static final long MEMORY_BYTES_MAX = 256L << 20;
+
+    /**
+     * Checks and completes the properties. It reads the file of keys, and opens nothing else.
+     *
+     * @throws ConfigurationException naming the property that is wrong, its value, and what it must be
+     */
+    public static NodeDescription of(PropertyValues properties) {
+        NodeType role = properties.find(ROLE);
+        if (role == null) {
+            throw ROLE.refuse(null, "a node must name its role: replica, proposer, acceptor, learner or client");
+        }
+        for (Property<?> property : PaxosProperties.all()) {
+            // A cluster need not have a client-service, so its properties stop no other node.
+            if (role == NodeType.CLIENT || !property.name().startsWith("paxos.client.")) {
+                var _ = properties.find(property);
+            }
+        }
+        int id = properties.get(ID);
+        ClusterAddresses cluster = ClusterAddresses.of(properties);
+        checkId(role, id, cluster.layout(), cluster.addresses());
+        KeySource keys = KeySource.of(properties.find(KEY_FILE), properties.find(KEYS), role);
+        InetSocketAddress bind = bind(role, id, cluster, properties, keys != null || properties.get(ALLOW_PLAINTEXT));
+        UdpSettings udp = UdpSettings.of(bind)
+                .withReceiveBufferBytes(properties.get(RECEIVE_BUFFER).intValue())
+                .withSendBufferBytes(properties.get(SEND_BUFFER).intValue())
+                .withBatchDatagramsMax(properties.get(BATCH_DATAGRAMS_MAX));
+        Integer trim = properties.find(QUORUM_TRIM);
+        Integer datagramBytesMax = properties.find(DATAGRAM_BYTES_MAX);
+        NodeDescription description = new NodeDescription(properties, role, id, cluster,
+                cluster.quorums(properties.find(QUORUM_PHASE1), properties.find(QUORUM_PHASE2)),
+                cluster.trimQuorum(trim), cluster.trimMin(properties.find(QUORUM_TRIM_MIN), trim),
+                ClusterTiming.of(properties), ClusterFile.continuation(properties), udp,
+                datagramBytesMax == null ? DatagramSizes.of(bind.getAddress()) : datagramBytesMax, keys);
+        description.checkTogether();
+        return description;
+    }
+
+    /** The number that stands for the cluster in every datagram. */
+    public long clusterId() {
+        return cluster.clusterId();
+    }
+
+    public ClusterLayout layout() {
+        return cluster.layout();
+    }
+
+    /** The name by which a configured node is known; a client is known by its incarnation instead. */
+    public NodeId nodeId(long incarnation) {
+        return role == NodeType.CLIENT ? NodeId.client(incarnation) : NodeId.of(role, id);
+    }
+
+    /** The limits that a new log is formed with. */
+    public SessionLimits sessionLimits() {
+        return new SessionLimits(properties.get(SESSIONS_MAX), properties.get(WINDOW_MAX),
+                properties.get(SESSION_EXPIRY_INSTANCES), properties.get(KEYS_MAX));
+    }
+
+    /** The largest value that is taken from a client, in bytes. */
+    public int valueBytesMax() {
+        return properties.get(VALUE_BYTES_MAX).intValue();
+    }
+
+    /** How many instances an acceptor stores above its trim point at most. */
+    public int storedInstancesMax() {
+        return Objects.requireNonNullElse(properties.find(STORED_INSTANCES_MAX),
+                properties.get(ACCEPTOR_STORAGE) == StorageKind.DURABLE ? DURABLE_INSTANCES_MAX : MEMORY_INSTANCES_MAX);
+    }
+
+    /** How many bytes an acceptor stores at most. */
+    public long storedBytesMax() {
+        return Objects.requireNonNullElse(properties.find(STORED_BYTES_MAX),
+                properties.get(ACCEPTOR_STORAGE) == StorageKind.DURABLE ? DURABLE_BYTES_MAX : MEMORY_BYTES_MAX);
+    }
+
+    /** The directory of an acceptor's durable store, which need not exist. */
+    public Path acceptorDirectory() {
+        return directory(ACCEPTOR_DIRECTORY, role.label() + "-" + id, "acceptor");
+    }
+
+    /** The directory of a learner's durable store, which need not exist. */
+    public Path learnerDirectory() {
+        return directory(LEARNER_DIRECTORY, "learner-" + id, "learner");
+    }
+
+    private Path directory(Property<String> property, String usual, String owner) {
+        String configured = properties.find(property);
+        if (configured == null) {
+            return Path.of("data", usual).toAbsolutePath();
+        }
+        try {
+            if (!configured.isBlank()) {
+                return Path.of(configured).toAbsolutePath().normalize();
+            }
+        } catch (InvalidPathException _) {
+            // A path that cannot exist is refused below, as an empty one is.
+        }
+        throw property.refuse(configured, "must be the path of a directory for this " + owner
+                + " only, such as /var/lib/synod/" + owner + "-0");
+    }
+
+    /** Checks what the bounds of a single property cannot say. */
+    private void checkTogether() {
+        requireTwoHeartbeats(LEADER_TIMEOUT);
+        requireTwoHeartbeats(LEARNER_LEASE);
+        // The other half is room for what a learner leaves untrimmed, and for what comes while a trim is under way.
+        if (Boolean.TRUE.equals(properties.find(CAN_TRIM))) {
+            requireAtMostHalf(TRIM_EVERY, STORED_INSTANCES_MAX, storedInstancesMax(), "");
+            requireAtMostHalf(TRIM_EVERY_BYTES, STORED_BYTES_MAX, storedBytesMax(), " bytes");
+        }
+        if (Integer.bitCount(properties.get(MEMORY_INSTANCES)) != 1) {
+            throw MEMORY_INSTANCES.refuse(properties.get(MEMORY_INSTANCES), "must be a power of two");
+        }
+        var _ = acceptorDirectory();
+        var _ = learnerDirectory();
+    }
+
+    private void requireTwoHeartbeats(Property<Duration> property) {
+        Duration least = timing.heartbeatInterval().multipliedBy(2);
+        if (properties.get(property).compareTo(least) < 0) {
+            throw property.refuse(properties.get(property).toMillis() + "ms",
+                    "must be twice " + HEARTBEAT_INTERVAL + " or more, " + least.toMillis() + "ms here");
+        }
+    }
+
+    private void requireAtMostHalf(Property<Long> property, Property<?> of, long whole, String unit) {
+        if (properties.get(property) > whole / 2) {
+            throw property.refuse(properties.get(property) + unit, "must be at most half of " + of + ", "
+                    + whole / 2 + unit + " here: acceptors would be full before they are asked to trim");
+        }
+    }
+
+    private static void checkId(NodeType role, int id, ClusterLayout layout,
+            Map<NodeId, PeerAddress> addresses) {
+        if (role == NodeType.CLIENT) {
+            Ranges.within(ID.name(), id, 0, NodeType.IDS_MAX - 1);
+            return;
+        }
+        int count = layout.count(role);
+        if (count == 0) {
+            throw ROLE.refuse(role.label(), layout.replicas()
+                    ? "the cluster is one of replicas (paxos.cluster.replicas)"
+                    : "the cluster has no replicas: set paxos.cluster.replica-count or paxos.cluster.replicas");
+        }
+        if (id < 0 || id >= count) {
+            throw ID.refuse(id,
+                    Ranges.between(0, count - 1) + ", since the cluster has "
+                            + count + " " + role.label() + (count == 1 ? "" : "s"));
+        }
+        if (!addresses.containsKey(NodeId.of(role, id))) {
+            throw ID.refuse(id,
+                    ClusterAddresses.property(NodeId.of(role, id)) + " says that nobody has it");
+        }
+    }
+
+    private static InetSocketAddress bind(NodeType role, int id, ClusterAddresses cluster, PropertyValues properties,
+            boolean allowOthers) {
+        String configured = properties.get(BIND_ADDRESS);
+        InetAddress address;
+        try {
+            address = InetAddress.ofLiteral(configured);
+        } catch (IllegalArgumentException _) {
+            throw BIND_ADDRESS.refuse(configured,
+                    "must be an address of this host by number, such as 127.0.0.1, 10.0.0.5 or 0.0.0.0");
+        }
+        if (!address.isLoopbackAddress() && !allowOthers) {
+            throw BIND_ADDRESS.refuse(configured,
+                    "without a cluster key (paxos.security.key-file) it must be the loopback, such as 127.0.0.1;"
+                            + " paxos.security.allow-plaintext=true allows any, in a network that you trust");
+        }
+        PeerAddress own = role == NodeType.CLIENT ? null : cluster.addresses().get(NodeId.of(role, id));
+        if (own != null && address.isLoopbackAddress() && isReachedFromElsewhere(own)) {
+            throw BIND_ADDRESS.refuse(configured, "the node's own address is " + own
+                    + ", at which nobody would reach it: set it to that host's address or 0.0.0.0");
+        }
+        return new InetSocketAddress(address,
+                Objects.requireNonNullElse(properties.find(PORT), own == null ? role.udpPort(id) : own.port()));
+    }
+
+    private static boolean isReachedFromElsewhere(PeerAddress own) {
+        try {
+            return !InetAddress.ofLiteral(own.host()).isLoopbackAddress();
+        } catch (IllegalArgumentException e) {
+            // The address is a name. What a name stands for may change, so it is not looked up here.
+            return false;
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.synod.node.problem;
+
+import io.synod.runtime.LoopUnavailableException;
+import java.net.HttpURLConnection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Refuses a call to a node. The message is the problem's detail: one line for people, which says what was wrong. The exception has
+ * no stack trace, because it is an answer and not a fault.
+ */
+public final class ProblemException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+    private static final int TOO_MANY_REQUESTS = 429;
+
+    private final int status;
+    private final ProblemType type;
+    private final Map<String, Object> properties = new LinkedHashMap<>();
+
+    /** @param status the HTTP status to answer with */
+    public ProblemException(int status, ProblemType type, String detail) {
+        super(detail, null, true, false);
+        this.status = status;
+        this.type = type;
+    }
+
+    /** Refuses a call that is wrong in itself, with status 400. */
+    public static ProblemException badRequest(String detail) {
+        return new ProblemException(HttpURLConnection.HTTP_BAD_REQUEST, ProblemType.BAD_REQUEST, detail);
+    }
+
+    /** Refuses a call for something that is not there, with status 404. */
+    public static ProblemException notFound(ProblemType type, String detail) {
+        return new ProblemException(HttpURLConnection.HTTP_NOT_FOUND, type, detail);
+    }
+
+    /** Refuses a call that the node's present state does not allow, with status 409. */
+    public static ProblemException conflict(ProblemType type, String detail) {
+        return new ProblemException(HttpURLConnection.HTTP_CONFLICT, type, detail);
+    }
+
+    /** Refuses a call for a part of the log that is not retained, with status 410. */
+    public static ProblemException gone(String detail) {
+        return new ProblemException(HttpURLConnection.HTTP_GONE, ProblemType.GONE, detail);
+    }
+
+    /** Refuses a call because too many others are under way, with status 429. */
+    public static ProblemException overloaded(String detail) {
+        return new ProblemException(TOO_MANY_REQUESTS, ProblemType.OVERLOADED, detail);
+    }
+
+    /** Refuses a call that another node may serve, or this one later, with status 503. */
+    public static ProblemException unavailable(ProblemType type, String detail) {
+        return new ProblemException(HttpURLConnection.HTTP_UNAVAILABLE, type, detail);
+    }
+
+    /** Refuses a call that the node's loop did not take or answer, with status 503. */
+    public static ProblemException unavailable(LoopUnavailableException cause) {
+        return unavailable(ProblemType.UNAVAILABLE, String.valueOf(cause.getMessage()));
+    }
+
+    /** Adds a member to the problem, for programs, and returns this exception. */
+    public ProblemException with(String name, Object value) {
+        properties.put(name, value);
+        return this;
+    }
+
+    /** The HTTP status to answer with. */
+    public int status() {
+        return status;
+    }
+
+    public ProblemType type() {
+        return type;
+    }
+
+    /** The further members of the problem, in the order in which they were added. */
+    public Map<String, Object> properties() {
+        return Collections.unmodifiableMap(properties);
+    }
+}

@@ -1,0 +1,100 @@
+package io.synod.node.proposer;
+
+import static io.synod.cluster.PaxosProperties.BYTES_IN_FLIGHT_MAX;
+import static io.synod.cluster.PaxosProperties.INSTANCES_IN_FLIGHT_MAX;
+import static io.synod.cluster.PaxosProperties.PARTIAL_INSTANCES_IN_FLIGHT_MAX;
+import static io.synod.cluster.PaxosProperties.QUEUED_BYTES_MAX;
+import static io.synod.cluster.PaxosProperties.QUEUED_ENTRIES_MAX;
+import static io.synod.cluster.PaxosProperties.QUORUM_TRIM_MIN;
+import static io.synod.cluster.PaxosProperties.VALUES_PER_INSTANCE_MAX;
+import static io.synod.cluster.PaxosProperties.VALUE_BYTES_MAX;
+
+import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.PropertyValues;
+import io.synod.node.part.NodeCore;
+import io.synod.node.part.NodeDescription;
+import io.synod.node.part.NodeIdentity;
+import io.synod.node.part.RolePart;
+import io.synod.node.status.RoleProbe;
+import io.synod.proposer.Proposer;
+import io.synod.proposer.ProposerSettings;
+import io.synod.proposer.ProposerView;
+import io.synod.protocol.membership.Memberships;
+import io.synod.runtime.OutputSink;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The proposer of a node, which has no store. Thread-safe. */
+public final class ProposerPart implements RolePart {
+
+    private static final Logger log = LoggerFactory.getLogger(ProposerPart.class);
+
+    /** One undecided instance is kept free for a change of members, which must not wait for the others (rules M2, M25). */
+    private static final int UNDECIDED_MAX = Memberships.ALPHA - 1;
+
+    private final ProposerProbe probe;
+    private final ProposerStatusLogger statusLogger;
+    private final MemberCalls members;
+
+    public ProposerPart(NodeCore core, Proposer role) {
+        this.probe = new ProposerProbe(role);
+        this.statusLogger = new ProposerStatusLogger(core.description().id());
+        this.members = new MemberCalls(core.loop(), core.node(), role);
+    }
+
+    /**
+     * Makes the proposer, before its node exists.
+     *
+     * @throws ConfigurationException if its queue could not hold the largest value
+     */
+    public static Proposer newRole(NodeDescription description, NodeIdentity identity) {
+        int configured = description.properties().get(INSTANCES_IN_FLIGHT_MAX);
+        if (configured > UNDECIDED_MAX) {
+            log.warn("{} is '{}' and counts as {}: no more may be undecided", INSTANCES_IN_FLIGHT_MAX, configured,
+                    UNDECIDED_MAX);
+        }
+        return new Proposer(settings(description), identity.incarnation(), identity.newRandom());
+    }
+
+    static ProposerSettings settings(NodeDescription description) {
+        PropertyValues properties = description.properties();
+        ProposerSettings.Timing timing = ProposerSettings.Timing.DEFAULT.withIntervals(
+                description.timing().heartbeatInterval().toNanos(), description.timing().leaderTimeout().toNanos());
+        ProposerSettings.Batching batching = new ProposerSettings.Batching(description.valueBytesMax(),
+                ProposerSettings.Batching.batchBytes(description.datagramBytesMax()),
+                properties.get(VALUES_PER_INSTANCE_MAX));
+        int bytesInFlightMax = properties.get(BYTES_IN_FLIGHT_MAX).intValue();
+        ProposerSettings.Window window = ProposerSettings.Window.DEFAULT
+                .withInstancesMax(Math.min(UNDECIDED_MAX, properties.get(INSTANCES_IN_FLIGHT_MAX)))
+                .withPartialInstancesMax(properties.get(PARTIAL_INSTANCES_IN_FLIGHT_MAX))
+                .withBytes(Math.min(ProposerSettings.Window.DEFAULT.bytesMin(), bytesInFlightMax), bytesInFlightMax);
+        int queuedBytesMax = properties.get(QUEUED_BYTES_MAX).intValue();
+        if (queuedBytesMax < description.valueBytesMax()) {
+            throw QUEUED_BYTES_MAX.refuse(queuedBytesMax + " bytes",
+                    "must be " + VALUE_BYTES_MAX + " or more, " + description.valueBytesMax() + " bytes here");
+        }
+        return ProposerSettings.of(description.id(), description.layout(), description.quorums())
+                .withSessionLimits(description.sessionLimits())
+                .withTiming(timing)
+                .withBatching(batching)
+                .withWindow(window)
+                .withQueue(ProposerSettings.Queue.DEFAULT.with(properties.get(QUEUED_ENTRIES_MAX), queuedBytesMax))
+                // A minimum that only follows from the trim quorum shrinks with the learners, as that quorum does.
+                .withChanges(new ProposerSettings.Changes(Memberships.ALPHA,
+                        properties.find(QUORUM_TRIM_MIN) == null ? 1 : description.trimMin()));
+    }
+
+    public MemberCalls members() {
+        return members;
+    }
+
+    @Override
+    public RoleProbe<ProposerView> probe() {
+        return probe;
+    }
+
+    @Override
+    public OutputSink outputs() {
+        return statusLogger;
+    }
+}

@@ -1,0 +1,208 @@
+package io.synod.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.synod.acceptor.AcceptorView;
+import io.synod.learner.Run;
+import io.synod.learner.peer.BufferedExchange;
+import io.synod.node.learner.LearnerPart;
+import io.synod.node.problem.ProblemException;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.RoleType;
+import io.synod.runtime.EventLoop;
+import io.synod.submission.ValueOutcome;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A cluster of {@link ServerNode}s in this JVM, on the loopback at ports that the system chose, with one client. */
+public final class InProcessCluster implements AutoCloseable {
+
+    /** How many values are under way at most. */
+    private static final int OUTSTANDING = 256;
+    private static final Duration WAIT_MAX = Duration.ofSeconds(60);
+
+    private final Path directory;
+    private final Map<String, String> shared;
+    private final Map<String, ServerNode> running = new ConcurrentHashMap<>();
+    /** Each learner serves those that catch up at a port of its own. */
+    private final Map<String, HttpServer> peerPorts = new HashMap<>();
+    private int submitted;
+
+    /**
+     * Starts all nodes.
+     *
+     * @param counts how many nodes there are of each type
+     * @param pairs further properties of all nodes, as {@link LoneNode#properties} takes them
+     */
+    public InProcessCluster(Path directory, Map<NodeType, Integer> counts, String... pairs) throws IOException {
+        this.directory = directory;
+        this.shared = LoneNode.properties(pairs);
+        List<String> addresses = freeAddresses(counts.values().stream().mapToInt(count -> count).sum());
+        List<String> names = new ArrayList<>();
+        for (Map.Entry<NodeType, Integer> count : new TreeMap<>(counts).entrySet()) {
+            shared.put("paxos.cluster." + count.getKey() + "s",
+                    String.join(",", addresses.subList(names.size(), names.size() + count.getValue())));
+            for (int id = 0; id < count.getValue(); id++) {
+                names.add(count.getKey() + "-" + id);
+                if (count.getKey().hosts(RoleType.LEARNER)) {
+                    servePeersOf(names.getLast());
+                }
+            }
+        }
+        names.forEach(this::start);
+        start("client-0");
+    }
+
+    /** Returns different addresses on the loopback whose UDP ports were free just now. */
+    static List<String> freeAddresses(int count) {
+        if (count == 0) {
+            return new ArrayList<>();
+        }
+        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            List<String> addresses = freeAddresses(count - 1);
+            addresses.add("127.0.0.1:" + socket.getLocalPort());
+            return addresses;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void servePeersOf(String name) throws IOException {
+        HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        http.createContext("/peer", exchange -> {
+            try (exchange) {
+                answer(running.get(name), exchange);
+            }
+        });
+        http.start();
+        peerPorts.put(name, http);
+    }
+
+    private static void answer(@Nullable ServerNode node, HttpExchange exchange) throws IOException {
+        try {
+            if (node != null) {
+                byte[] body = BufferedExchange.ask(node.learner().peerServer(), exchange);
+                exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, body.length);
+                exchange.getResponseBody().write(body);
+            }
+        } catch (ProblemException e) {
+            exchange.sendResponseHeaders(e.status(), -1);
+        }
+    }
+
+    /** Starts a node, such as {@code replica-1}, on what it had stored. */
+    public void start(String name) {
+        Map<String, String> properties = new HashMap<>(shared);
+        properties.putAll(LoneNode.properties("role=" + name.split("-")[0], "id=" + name.split("-")[1],
+                "acceptor.data-directory=" + directory.resolve(name + "/acceptor"),
+                "learner.data-directory=" + directory.resolve(name + "/learner"),
+                "learner.peers=" + peerPorts.entrySet().stream().filter(peer -> !peer.getKey().equals(name))
+                        .map(peer -> "http://127.0.0.1:" + peer.getValue().getAddress().getPort())
+                        .collect(Collectors.joining(","))));
+        if (name.startsWith("client")) {
+            properties.putAll(LoneNode.properties("transport.port=0", "client.deadline=" + WAIT_MAX));
+        }
+        running.put(name, ServerNode.start(properties));
+    }
+
+    /** Stops a node in good order. */
+    public void stop(String name) {
+        node(name).close();
+        running.remove(name);
+    }
+
+    /** Stops a node so that it sends nothing more, as one that is killed. Its stores are closed in good order all the same. */
+    public void crash(String name) {
+        EventLoop loop = node(name).loop();
+        assertThat(loop.execute((_, _) -> {
+            throw new IllegalStateException("the test ends this node");
+        })).isTrue();
+        until(() -> loop.state() == EventLoop.State.FAILED);
+        stop(name);
+    }
+
+    /** Puts aside all that a stopped node had stored. */
+    public void wipe(String name) throws IOException {
+        Files.move(directory.resolve(name), Files.createTempDirectory(directory, "wiped").resolve(name));
+    }
+
+    public ServerNode node(String name) {
+        return Objects.requireNonNull(running.get(name), name + " does not run");
+    }
+
+    /** Returns the newest view of a node's acceptor. */
+    public AcceptorView acceptor(String name) {
+        return Objects.requireNonNull(node(name).views().current(node(name).acceptor().probe(), AcceptorView.class));
+    }
+
+    /** Submits the next numbers, counted from 1, as values, and waits until all are decided. */
+    public void submit(int count) {
+        Deque<CompletableFuture<ValueOutcome>> underWay = new ArrayDeque<>();
+        for (int left = count; left > 0 || !underWay.isEmpty();) {
+            if (left > 0 && underWay.size() < OUTSTANDING) {
+                byte[] value = String.valueOf(++submitted).getBytes(StandardCharsets.UTF_8);
+                underWay.add(node("client-0").client().submissions().submit(Bytes.wrap(value), null));
+                left--;
+            } else {
+                assertThat(underWay.remove().join()).isInstanceOf(ValueOutcome.Decided.class);
+            }
+        }
+    }
+
+    /** Returns all values that a learner keeps, once it has delivered all that was decided before this call. */
+    public List<String> read(String name) throws InterruptedException {
+        LearnerPart learner = node(name).learner();
+        long last = learner.readPoints().await(WAIT_MAX.toMillis()).instance();
+        List<String> values = new ArrayList<>();
+        for (long instance = learner.log().first(); instance <= last; instance++) {
+            for (Run run : Objects.requireNonNull(learner.log().get(instance)).runs()) {
+                run.values().forEach(value -> values.add(new String(value.toByteArray(), StandardCharsets.UTF_8)));
+            }
+        }
+        return values;
+    }
+
+    /** Returns all that {@link #submit} has submitted, in its order. */
+    public List<String> submitted() {
+        return IntStream.rangeClosed(1, submitted).mapToObj(String::valueOf).toList();
+    }
+
+    /** Waits up to a minute for a condition. */
+    public static void until(Callable<Boolean> condition) {
+        await().atMost(WAIT_MAX).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10)).until(condition);
+    }
+
+    /** Stops all nodes, and fails if one of them had failed by itself. */
+    @Override
+    public void close() {
+        running.values().forEach(ServerNode::close);
+        peerPorts.values().forEach(http -> http.stop(0));
+        assertThat(running).allSatisfy((name, node) -> assertThat(node.loop().failure()).as(name).isNull());
+    }
+}
