@@ -548,7 +548,7 @@ public class Acceptor implements Role {
         long before = known == null || known.number() <= 1 ? 0 : known.start() - 1;
         boolean isNew = known != null && formation.status() == Status.VOTING && firstInstance(known) > before;
         if (isNew && accepted.trimPoint() < before) {
-            return new RejoinView(RejoinView.Stage.ADMITTED, Remedy.NONE, accepted.trimPoint() + 1, before);
+            return new RejoinView(RejoinView.Stage.ADMITTED, RejoinRemedy.NONE, accepted.trimPoint() + 1, before);
         }
         return new RejoinView(formation.status() == Status.REJOINING ? RejoinView.Stage.ASKING : RejoinView.Stage.NONE,
                 formation.remedy(), 0, 0);

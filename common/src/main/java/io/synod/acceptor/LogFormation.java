@@ -343,21 +343,21 @@ final class LogFormation {
     // Rejoining
 
     /** What an operator can do for the acceptor. */
-    Remedy remedy() {
+    RejoinRemedy remedy() {
         if (status == Status.FORMING || status == Status.VOTING || outForLearners || removed != null) {
-            return Remedy.NONE;
+            return RejoinRemedy.NONE;
         }
         Membership members = told == null ? configured : told.newest();
         if (!members.layout().acceptorIds().contains(id) && isReplaceable()) {
-            return Remedy.ADD;
+            return RejoinRemedy.ADD;
         }
         if (members.quorums().phase2() == members.quorums().acceptors()) {
-            return Remedy.NEW_CLUSTER;
+            return RejoinRemedy.NEW_CLUSTER;
         }
         if (!isReplaceable()) {
-            return Remedy.EMPTY_AND_REJOIN;
+            return RejoinRemedy.EMPTY_AND_REJOIN;
         }
-        return status == Status.OUT ? Remedy.REJOIN : Remedy.NONE;
+        return status == Status.OUT ? RejoinRemedy.REJOIN : RejoinRemedy.NONE;
     }
 
     /**

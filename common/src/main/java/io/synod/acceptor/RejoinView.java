@@ -8,7 +8,7 @@ package io.synod.acceptor;
  * @param missing while it is admitted: the first instance that it has not trimmed; otherwise 0
  * @param last while it is admitted: the last instance that the members before it decided; otherwise 0
  */
-public record RejoinView(Stage stage, Remedy remedy, long missing, long last) {
+public record RejoinView(Stage stage, RejoinRemedy remedy, long missing, long last) {
 
     /** The steps by which a new store comes into the members. */
     public enum Stage {

@@ -64,7 +64,7 @@ public final class EventLoop implements Runnable, CommitReports {
     private volatile boolean waiting;
     private volatile boolean stopRequested;
     private volatile @Nullable Throwable failure;
-    private final Driver driver;
+    private final LoopOwnership ownership;
     private final SideTasks sideTasks;
     private volatile long lastRoundNanos;
     private final AtomicLong rounds = new AtomicLong();
@@ -83,7 +83,7 @@ public final class EventLoop implements Runnable, CommitReports {
         this.node = node;
         this.transport = transport;
         this.nanoClock = nanoClock;
-        this.driver = new Driver(nanoClock);
+        this.ownership = new LoopOwnership(nanoClock);
         this.sideTasks = new SideTasks(nanoClock);
         this.mailboxTasksMax = mailboxTasksMax;
         this.lastRoundNanos = nanoClock.getAsLong();
@@ -103,7 +103,7 @@ public final class EventLoop implements Runnable, CommitReports {
         if (!state.compareAndSet(State.NEW, State.RUNNING)) {
             throw new IllegalStateException("a loop runs once; this one is " + state.get());
         }
-        driver.begin();
+        ownership.begin();
         try {
             roundNanos = nanoClock.getAsLong();
             node.start(roundNanos);
@@ -117,7 +117,7 @@ public final class EventLoop implements Runnable, CommitReports {
     private void drive(boolean drives) {
         boolean isHere = drives;
         try {
-            while (isHere || driver.awaitTurn()) {
+            while (isHere || ownership.awaitTurn()) {
                 isHere = true;
                 while (isHere && !stopRequested && !node.isFailed()) {
                     isHere = round();
@@ -150,7 +150,7 @@ public final class EventLoop implements Runnable, CommitReports {
         }
         failure = cause;
         state.set(cause == null ? State.STOPPED : State.FAILED);
-        driver.end();
+        ownership.end();
         sideTasks.wakeAll();
         transport.close();
         ended.complete(state.get());
@@ -162,7 +162,7 @@ public final class EventLoop implements Runnable, CommitReports {
         for (SideTask task = sideTasks.take(); task != null; task = sideTasks.take()) {
             leave();
             sideTasks.run(task);
-            if (!driver.isHere()) {
+            if (!ownership.isHere()) {
                 return false;
             }
         }
@@ -199,7 +199,7 @@ public final class EventLoop implements Runnable, CommitReports {
     private boolean commitHere() {
         leave();
         node.commitHere();
-        if (!driver.isHere()) {
+        if (!ownership.isHere()) {
             return false;
         }
         roundNanos = nanoClock.getAsLong();
@@ -211,7 +211,7 @@ public final class EventLoop implements Runnable, CommitReports {
             hasSubstitute = true;
             Thread.ofPlatform().daemon().name(Thread.currentThread().getName() + "-2").start(() -> drive(false));
         }
-        driver.leave();
+        ownership.leave();
     }
 
     /**
@@ -219,18 +219,18 @@ public final class EventLoop implements Runnable, CommitReports {
      * thread is woken.
      */
     public void runOrWake(SideTask task) {
-        if (driver.isHereOrAway()) {
+        if (ownership.isHereOrAway()) {
             sideTasks.add(task);
         }
         // Asked again, since another thread may just have taken over, and found nothing.
-        if (!driver.isHereOrAway() || isEnded()) {
+        if (!ownership.isHereOrAway() || isEnded()) {
             task.wake();
         }
     }
 
     /** To be called before a thread waits for something of this loop: if it is the loop's, in a side task, another drives from now on. */
     public void beforeWaiting() {
-        driver.giveUp();
+        ownership.giveUp();
     }
 
     private void await() throws IOException {
@@ -323,7 +323,7 @@ public final class EventLoop implements Runnable, CommitReports {
      * @throws LoopUnavailableException when the loop did not answer in time, is full, has ended, or the call threw
      */
     public <T extends @Nullable Object> T call(LoopCall<T> call, long timeoutNanos) {
-        if (driver.isHere()) {
+        if (ownership.isHere()) {
             throw new IllegalStateException("the loop's own thread cannot wait for the loop");
         }
         try {
@@ -380,7 +380,7 @@ public final class EventLoop implements Runnable, CommitReports {
 
     @Override
     public void committed(long number) {
-        if (driver.isHere()) {
+        if (ownership.isHere()) {
             node.committed(number, roundNanos);
         } else {
             put(new Durable(number));
@@ -389,7 +389,7 @@ public final class EventLoop implements Runnable, CommitReports {
 
     @Override
     public void commitFailed(long number, Throwable cause) {
-        if (driver.isHere()) {
+        if (ownership.isHere()) {
             node.commitFailed(number, cause, roundNanos);
         } else {
             put(new NotDurable(number, cause));
@@ -405,7 +405,7 @@ public final class EventLoop implements Runnable, CommitReports {
     }
 
     private void wakeIfWaiting() {
-        if (waiting && !driver.isHere()) {
+        if (waiting && !ownership.isHere()) {
             transport.wakeup();
         }
     }

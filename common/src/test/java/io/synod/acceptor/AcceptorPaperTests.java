@@ -141,7 +141,7 @@ class AcceptorPaperTests {
                         .isEqualTo(AcceptorBeacon.Status.OUT));
         assertThat(bench.effects.outputs())
                 .containsExactly(new AcceptorStatusChanged(AcceptorBeacon.Status.OUT, "its store has failed: EIO",
-                        Remedy.EMPTY_AND_REJOIN));
+                        RejoinRemedy.EMPTY_AND_REJOIN));
         assertThat(bench.accept(LOW, 1, Bytes.EMPTY)).extracting(Outgoing::message)
                 .containsExactly(new AcceptRefused(LOW, 1, AcceptRefused.Reason.NOT_VOTING));
         assertThat(bench.prepare(HIGH, 1)).isEmpty();

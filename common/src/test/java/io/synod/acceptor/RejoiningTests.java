@@ -95,7 +95,7 @@ class RejoiningTests {
     void s10ItIsOutUntilItIsToldAndThenAsksInItsBeaconsAlsoAfterARestart() {
         tell(formed(Quorums.majority(3)));
         assertThat(view().status()).isEqualTo(Status.OUT);
-        assertThat(view().rejoin().remedy()).isEqualTo(Remedy.REJOIN);
+        assertThat(view().rejoin().remedy()).isEqualTo(RejoinRemedy.REJOIN);
 
         assertThat(acceptor.rejoin(NOW, effects)).isNull();
         assertThat(acceptor.rejoin(NOW, effects)).isNull();
@@ -126,7 +126,7 @@ class RejoiningTests {
         tell(after(first, put(), NEW, START));
         assertThat(give(PROPOSER, new Accept(BALLOT, START - 1, Bytes.EMPTY))).isEmpty();
         assertThat(give(PROPOSER, new Accept(BALLOT, START, Bytes.EMPTY))).singleElement().isInstanceOf(Accepted.class);
-        assertThat(view().rejoin()).isEqualTo(new RejoinView(RejoinView.Stage.ADMITTED, Remedy.NONE, 1, START - 1));
+        assertThat(view().rejoin()).isEqualTo(new RejoinView(RejoinView.Stage.ADMITTED, RejoinRemedy.NONE, 1, START - 1));
         assertThat(acceptor.rejoin(NOW, effects)).as("who asks again may go on waiting").isNull();
 
         give(LEARNER, new Report(new StorageId(1, 1), first.logId(), START, List.of()));
@@ -139,7 +139,7 @@ class RejoiningTests {
     void nobodyRejoinsWhereEveryAcceptorMustAccept() {
         tell(formed(new Quorums(3, 1, 3)));
         assertThat(acceptor.rejoin(NOW, effects)).contains("phase-2 quorum of all acceptors");
-        assertThat(view().rejoin().remedy()).isEqualTo(Remedy.NEW_CLUSTER);
+        assertThat(view().rejoin().remedy()).isEqualTo(RejoinRemedy.NEW_CLUSTER);
     }
 
     @Test
@@ -147,7 +147,7 @@ class RejoiningTests {
         tell(after(tell(formed(Quorums.majority(3))), MembershipChange.of(List.of(), List.of(LAYOUT.acceptor(0))), NEW,
                 START));
         assertThat(acceptor.rejoin(NOW, effects)).contains("add it");
-        assertThat(view().rejoin().remedy()).isEqualTo(Remedy.ADD);
+        assertThat(view().rejoin().remedy()).isEqualTo(RejoinRemedy.ADD);
     }
 
     @Test

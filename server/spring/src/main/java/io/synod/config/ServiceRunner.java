@@ -36,7 +36,7 @@ public final class ServiceRunner {
         }
     }
 
-    /** Whether somebody means a command such as {@code submit}, whose classes the client-service's jar has. */
+    /** Whether somebody means a command such as {@code submit}. */
     private static boolean isCommand(String... arguments) {
         return arguments.length > 0 && arguments[0].matches("[a-z]+");
     }

@@ -138,7 +138,7 @@ class HostileDatagramsIT {
                         SERVICES.stream().map(cluster::udpPort).toList()));
                 // The client-service has nothing to do, so nobody speaks to it.
                 Await.until("services keep known sources apart", SOON, () -> SERVICES.stream()
-                        .allMatch(service -> service.equals("client-0") || lanes(cluster, service) > 0));
+                        .allMatch(service -> service.equals("client-0") || sourceSockets(cluster, service) > 0));
                 // A client whose port is new to all. Where the flood takes most of the processors, that lasts tens of seconds.
                 cluster.synod().run("submit", "--deadline", "100s", "stranger").requireOk();
                 assertThat(flood.isDone()).as("the flood is over").isFalse();
@@ -153,7 +153,7 @@ class HostileDatagramsIT {
                 assertThat(flood.join()).as("answers to the hostile socket").isZero();
                 feed.end().requireOk();
 
-                // What reaches a lane between its bind and its connect, the JDK throws away unseen.
+                // What reaches a source socket between its bind and its connect, the JDK throws away unseen.
                 long countable = hostile.sent() - hostile.sent() / UNSEEN_ONE_IN;
                 Await.until("all is counted", SOON, () -> difference(before, cluster).values().stream()
                         .mapToLong(Long::longValue).sum() >= countable,
@@ -167,7 +167,7 @@ class HostileDatagramsIT {
                 requireOwnBallot(cluster);
                 requireSameLogs(cluster, feed.lines() + others);
                 Await.until("no source is kept apart any more", SOON, () -> SERVICES.stream()
-                        .allMatch(service -> lanes(cluster, service) == 0));
+                        .allMatch(service -> sourceSockets(cluster, service) == 0));
                 assertThat(cluster.exceptionsLogged()).isEmpty();
             }
         }
@@ -186,7 +186,7 @@ class HostileDatagramsIT {
         return all;
     }
 
-    private static int lanes(ProcessCluster cluster, String service) {
+    private static int sourceSockets(ProcessCluster cluster, String service) {
         return cluster.paxos(service).path("transport").path("lanes").asInt(-1);
     }
 

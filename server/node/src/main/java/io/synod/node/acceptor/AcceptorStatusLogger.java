@@ -1,7 +1,7 @@
 package io.synod.node.acceptor;
 
 import io.synod.acceptor.AcceptorStatusChanged;
-import io.synod.acceptor.Remedy;
+import io.synod.acceptor.RejoinRemedy;
 import io.synod.protocol.message.AcceptorBeacon.Status;
 import io.synod.role.Output;
 import io.synod.runtime.OutputSink;
@@ -21,7 +21,7 @@ final class AcceptorStatusLogger implements OutputSink {
 
     @Override
     public void accept(Output output) {
-        if (output instanceof AcceptorStatusChanged(Status status, String reason, Remedy remedy)) {
+        if (output instanceof AcceptorStatusChanged(Status status, String reason, RejoinRemedy remedy)) {
             String line = "Acceptor " + id + " " + words(id, status, reason, remedy);
             switch (status) {
                 case FORMING, VOTING, REJOINING -> log.info(line);
@@ -31,7 +31,7 @@ final class AcceptorStatusLogger implements OutputSink {
     }
 
     /** Returns a status, its reason and what can be done about it, in words that follow the acceptor's name. */
-    static String words(int id, Status status, String reason, Remedy remedy) {
+    static String words(int id, Status status, String reason, RejoinRemedy remedy) {
         return switch (status) {
             case FORMING, REJOINING -> "does not vote yet: " + reason;
             case VOTING -> reason;
@@ -39,7 +39,7 @@ final class AcceptorStatusLogger implements OutputSink {
         };
     }
 
-    private static String words(int id, Remedy remedy) {
+    private static String words(int id, RejoinRemedy remedy) {
         String command = "./synod rejoin acceptor " + id + " (POST /actuator/rejoin)";
         return switch (remedy) {
             case NONE -> "";

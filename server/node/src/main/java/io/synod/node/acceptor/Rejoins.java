@@ -3,7 +3,7 @@ package io.synod.node.acceptor;
 import io.synod.acceptor.Acceptor;
 import io.synod.acceptor.AcceptorView;
 import io.synod.acceptor.RejoinView;
-import io.synod.acceptor.Remedy;
+import io.synod.acceptor.RejoinRemedy;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.protocol.message.AcceptorBeacon;
@@ -32,7 +32,7 @@ public final class Rejoins {
     public record Standing(int acceptor, AcceptorBeacon.Status status, String reason, String storageId,
             List<Integer> waitsFor, long missing, long last) {}
 
-    private record Answer(@Nullable String obstacle, Standing standing, Remedy remedy) {}
+    private record Answer(@Nullable String obstacle, Standing standing, RejoinRemedy remedy) {}
 
     private final EventLoop loop;
     private final Acceptor acceptor;

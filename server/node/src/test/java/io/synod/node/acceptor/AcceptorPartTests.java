@@ -8,7 +8,7 @@ import io.synod.acceptor.Acceptor;
 import io.synod.acceptor.AcceptorRecovery;
 import io.synod.acceptor.AcceptorSettings;
 import io.synod.acceptor.AcceptorView;
-import io.synod.acceptor.Remedy;
+import io.synod.acceptor.RejoinRemedy;
 import io.synod.cluster.ConfigurationException;
 import io.synod.node.Logged;
 import io.synod.node.LoneNode;
@@ -96,11 +96,11 @@ class AcceptorPartTests {
 
     @Test
     void anAcceptorThatStaysOutSaysHowItIsBroughtBack() {
-        assertThat(AcceptorStatusLogger.words(1, Status.OUT, "it has lost what it knew", Remedy.REJOIN)).isEqualTo(
+        assertThat(AcceptorStatusLogger.words(1, Status.OUT, "it has lost what it knew", RejoinRemedy.REJOIN)).isEqualTo(
                 "stays out: it has lost what it knew; ./synod rejoin acceptor 1 (POST /actuator/rejoin) brings it back");
-        assertThat(AcceptorStatusLogger.words(1, Status.OUT, "EIO", Remedy.EMPTY_AND_REJOIN))
+        assertThat(AcceptorStatusLogger.words(1, Status.OUT, "EIO", RejoinRemedy.EMPTY_AND_REJOIN))
                 .contains("empty its directory");
-        assertThat(AcceptorStatusLogger.words(1, Status.OUT, "lost", Remedy.NEW_CLUSTER)).contains("nobody can rejoin");
+        assertThat(AcceptorStatusLogger.words(1, Status.OUT, "lost", RejoinRemedy.NEW_CLUSTER)).contains("nobody can rejoin");
     }
 
     @Test

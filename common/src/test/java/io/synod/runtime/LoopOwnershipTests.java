@@ -7,44 +7,44 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class DriverTests {
+class LoopOwnershipTests {
 
     private final AtomicLong clock = new AtomicLong(5);
     private final AtomicInteger looks = new AtomicInteger();
-    private final Driver driver = new Driver(() -> {
+    private final LoopOwnership ownership = new LoopOwnership(() -> {
         looks.incrementAndGet();
         return clock.get();
     });
 
     @Test
     void whoIsBackSoonDrivesOn() throws Exception {
-        driver.begin();
-        CompletableFuture<Boolean> substitute = CompletableFuture.supplyAsync(driver::awaitTurn);
-        driver.leave();
+        ownership.begin();
+        CompletableFuture<Boolean> substitute = CompletableFuture.supplyAsync(ownership::awaitTurn);
+        ownership.leave();
         clock.addAndGet(20_000_000);
         for (int before = looks.get(); looks.get() < before + 2;) {
             Thread.onSpinWait();
         }
-        assertThat(driver.isHere()).isTrue();
+        assertThat(ownership.isHere()).isTrue();
         assertThat(substitute).isNotDone();
-        driver.end();
+        ownership.end();
         assertThat(substitute.get()).isFalse();
     }
 
     @Test
     void whoIsAwayForLongIsReplacedUntilTheOtherIs() throws Exception {
-        driver.begin();
-        driver.leave();
+        ownership.begin();
+        ownership.leave();
         clock.addAndGet(20_000_001);
         CompletableFuture<Boolean> substitute = CompletableFuture.supplyAsync(() -> {
-            boolean drives = driver.awaitTurn() && driver.isHere();
-            driver.leave();
+            boolean drives = ownership.awaitTurn() && ownership.isHere();
+            ownership.leave();
             return drives;
         });
         assertThat(substitute.get()).isTrue();
-        assertThat(driver.isHere()).as("another has left the node").isFalse();
+        assertThat(ownership.isHere()).as("another has left the node").isFalse();
         clock.addAndGet(20_000_001);
-        assertThat(driver.awaitTurn()).isTrue();
-        assertThat(driver.isHere()).isTrue();
+        assertThat(ownership.awaitTurn()).isTrue();
+        assertThat(ownership.isHere()).isTrue();
     }
 }

@@ -7,10 +7,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which thread drives a node. One at a time does, and may leave it for a commit or a side task. If that one is not back soon, another takes over: a
- * node that says nothing while its disk is slow would count as gone.
+ * Says which thread drives a node. One thread does at a time, and it may leave the node for a commit or a side task. If that thread is not
+ * back soon, another takes over, because a node that says nothing while its disk is slow would count as gone.
  */
-final class Driver {
+final class LoopOwnership {
 
     private static final long AWAY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
     /** What a node may be silent for in addition; the sum is little more than a heartbeat's interval. */
@@ -25,7 +25,7 @@ final class Driver {
     private volatile @Nullable Thread substitute;
     private volatile boolean ended;
 
-    Driver(LongSupplier nanoClock) {
+    LoopOwnership(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
     }
 
