@@ -10,4 +10,5 @@ import io.synod.role.Output;
  * @param reason in words: whom forming or rejoining waits for, the log that it votes in, or why it stays out
  * @param remedy what an operator can do for it
  */
-public record AcceptorStatusChanged(AcceptorBeacon.Status status, String reason, RejoinRemedy remedy) implements Output {}
+public record AcceptorStatusChanged(AcceptorBeacon.Status status, String reason, RejoinRemedy remedy)
+        implements Output {}

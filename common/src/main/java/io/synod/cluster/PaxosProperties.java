@@ -189,7 +189,8 @@ public final class PaxosProperties {
             "paxos.limits.window-max", LIMITS, new Whole(SessionLimits.FLOOR.windowMax(), 1 << 20), "65536",
             "How many values of a session may be outstanding.");
     public static final Property<Long> SESSION_EXPIRY_INSTANCES = declare(
-            "paxos.limits.session-expiry-instances", LIMITS, new Count(SessionLimits.FLOOR.expiryInstances()), "1000000",
+            "paxos.limits.session-expiry-instances", LIMITS, new Count(SessionLimits.FLOOR.expiryInstances()),
+            "1000000",
             "After so many instances an unused session expires, and an idempotency key is forgotten.");
     public static final Property<Integer> KEYS_MAX = declare(
             "paxos.limits.keys-max", LIMITS, new Whole(SessionLimits.KEYS_FLOOR, SessionLimits.KEYS_MAX), "262144",
@@ -210,7 +211,8 @@ public final class PaxosProperties {
             "paxos.timing.learner-lease", ADVANCED, new Time(false), "3s",
             "How long acceptors send to a learner that does not renew. It is at least two heartbeats.");
     public static final Property<Integer> DATAGRAM_BYTES_MAX = declare(
-            "paxos.transport.datagram-bytes-max", ADVANCED, new Whole(ProtocolLimits.DATAGRAM_BYTES_MIN, ProtocolLimits.DATAGRAM_BYTES_MAX), null,
+            "paxos.transport.datagram-bytes-max", ADVANCED,
+            new Whole(ProtocolLimits.DATAGRAM_BYTES_MIN, ProtocolLimits.DATAGRAM_BYTES_MAX), null,
             "The largest datagram that is sent. By default it is the interface's MTU less 28 bytes (48 with IPv6),"
                     + " so 1,472 on Ethernet. For a socket at all addresses the smallest MTU counts.");
     public static final Property<Long> RECEIVE_BUFFER = declare(
@@ -229,7 +231,8 @@ public final class PaxosProperties {
             "paxos.acceptor.clients-max", ADVANCED, new Whole(1, 1 << 16), "1024",
             "How many clients the acceptor sends to. Its node knows [more](decisions/0006-what-goes-at-a-bound.md).");
     public static final Property<Integer> VALUES_PER_INSTANCE_MAX = declare(
-            "paxos.proposer.max-values-per-instance", ADVANCED, new Whole(1, ProtocolLimits.VALUES_MAX), "" + ProtocolLimits.VALUES_MAX,
+            "paxos.proposer.max-values-per-instance", ADVANCED, new Whole(1, ProtocolLimits.VALUES_MAX),
+            "" + ProtocolLimits.VALUES_MAX,
             "How many values an instance may hold. With 1 it is as in Kernel_Paxos.");
     public static final Property<Integer> INSTANCES_IN_FLIGHT_MAX = declare(
             "paxos.proposer.instances-in-flight-max", ADVANCED, new Whole(1, 1 << 16), "512",

@@ -107,7 +107,8 @@ public sealed interface ValueType<T> {
             try {
                 if (size.matches()) {
                     int unit = size.group(2) == null ? 0 : UNITS.indexOf(size.group(2));
-                    return Ranges.bytes(name, Math.multiplyExact(Long.parseLong(size.group(1)), 1L << 10 * unit), min, max);
+                    return Ranges.bytes(name, Math.multiplyExact(Long.parseLong(size.group(1)), 1L << 10 * unit), min,
+                            max);
                 }
             } catch (NumberFormatException | ArithmeticException _) {
                 // A number that is too large for 64 bits is refused below.
@@ -130,7 +131,8 @@ public sealed interface ValueType<T> {
             try {
                 Matcher simple = TEXT.matcher(text.strip().toLowerCase(Locale.ROOT));
                 time = simple.matches()
-                        ? Duration.of(Long.parseLong(simple.group(1)), UNITS.getOrDefault(simple.group(2), ChronoUnit.MILLIS))
+                        ? Duration.of(Long.parseLong(simple.group(1)),
+                                UNITS.getOrDefault(simple.group(2), ChronoUnit.MILLIS))
                         : Duration.parse(text.strip());
             } catch (DateTimeException | NumberFormatException | ArithmeticException _) {
                 throw new ConfigurationException(name, text, "must be a time, such as 50ms or 3s");

@@ -126,7 +126,8 @@ class RejoiningTests {
         tell(after(first, put(), NEW, START));
         assertThat(give(PROPOSER, new Accept(BALLOT, START - 1, Bytes.EMPTY))).isEmpty();
         assertThat(give(PROPOSER, new Accept(BALLOT, START, Bytes.EMPTY))).singleElement().isInstanceOf(Accepted.class);
-        assertThat(view().rejoin()).isEqualTo(new RejoinView(RejoinView.Stage.ADMITTED, RejoinRemedy.NONE, 1, START - 1));
+        assertThat(view().rejoin())
+                .isEqualTo(new RejoinView(RejoinView.Stage.ADMITTED, RejoinRemedy.NONE, 1, START - 1));
         assertThat(acceptor.rejoin(NOW, effects)).as("who asks again may go on waiting").isNull();
 
         give(LEARNER, new Report(new StorageId(1, 1), first.logId(), START, List.of()));

@@ -23,7 +23,8 @@ class ConfigurationPageTests {
     void thePageHasTheRowOfEveryPropertyUnderItsTopic() throws IOException {
         String page = Files.readString(PAGE);
         for (Property.Topic topic : Property.Topic.values()) {
-            String heading = topic.name().charAt(0) + topic.name().substring(1).toLowerCase(Locale.ROOT).replace('_', ' ');
+            String heading =
+                    topic.name().charAt(0) + topic.name().substring(1).toLowerCase(Locale.ROOT).replace('_', ' ');
             assertThat(page).contains("\n## " + heading + "\n");
             int table = page.indexOf("| property |", page.indexOf("\n## " + heading + "\n"));
             String rows = PaxosProperties.all().stream().filter(property -> property.topic() == topic)
@@ -48,10 +49,12 @@ class ConfigurationPageTests {
             case ValueType.Flag _ -> "true, false";
             case ValueType.Time _ -> "a time";
             case ValueType.Choice<?> choice -> String.join(", ", choice.names());
-            case ValueType.Whole whole -> whole.equals(ValueType.Whole.ANY) ? "a number" : whole.min() + " to " + whole.max();
+            case ValueType.Whole whole ->
+                    whole.equals(ValueType.Whole.ANY) ? "a number" : whole.min() + " to " + whole.max();
             case ValueType.Count count -> "from " + count.min();
             case ValueType.Size size ->
-                size.max() == Long.MAX_VALUE ? "from " + size(size.min()) : size(size.min()) + " to " + size(size.max());
+                    size.max() == Long.MAX_VALUE ? "from " + size(size.min())
+                            : size(size.min()) + " to " + size(size.max());
         };
     }
 

@@ -25,7 +25,8 @@ class PropertyValuesTests {
     @Test
     void namesHaveAnySpellingAndListsOneLineOrIndexes() {
         PropertyValues values = PropertyValues.of(Map.of("paxos.learner.trimEvery", "1000000.0",
-                "paxos.cluster.acceptors", "a:1 , b:2", "paxos.cluster.learners[0]", "c:3", "paxos.client.window", " "));
+                "paxos.cluster.acceptors", "a:1 , b:2", "paxos.cluster.learners[0]", "c:3", "paxos.client.window",
+                " "));
 
         assertThat(values.get(TRIM_EVERY)).isEqualTo(1_000_000);
         assertThat(values.get(ACCEPTORS)).containsExactly("a:1", "b:2");

@@ -63,7 +63,7 @@ class AcceptorConfigurationTests {
         for (int run = 0; run < 2; run++) {
             durable(temporary).run(context -> {
                 AcceptorView view = Objects.requireNonNull(context.getBean(ServerNode.class).views()
-.current(context.getBean(ServerNode.class).acceptor().probe(), AcceptorView.class));
+                        .current(context.getBean(ServerNode.class).acceptor().probe(), AcceptorView.class));
                 assertThat(view.status()).isEqualTo(Status.VOTING);
                 logs.add(view.logId());
                 assertThat(Objects.requireNonNull(

@@ -78,7 +78,8 @@ public final class CheckpointController {
         requireName(name);
         CheckpointStore target = store();
         if (request.getHeader(HttpHeaders.CONTENT_RANGE) != null) {
-            throw ProblemException.badRequest("a part of a checkpoint cannot be stored (Content-Range): send the whole of it");
+            throw ProblemException
+                    .badRequest("a part of a checkpoint cannot be stored (Content-Range): send the whole of it");
         }
         if (!writing.tryAcquire()) {
             throw ProblemException.overloaded("another checkpoint is being stored");
@@ -107,10 +108,12 @@ public final class CheckpointController {
                 ? new ServletWebRequest(request).checkNotModified(-1)
                 : new ServletWebRequest(request).checkNotModified(tag(there), there.timeMillis());
         if (fails) {
-            throw new ProblemException(HttpStatus.PRECONDITION_FAILED.value(), ProblemType.PRECONDITION_FAILED, there == null
-                    ? "there is no checkpoint at that instance, and the request asks for one (If-Match)"
-                    : "the checkpoint at instance " + there.instance() + " is not as the request asks; its ETag is "
-                            + tag(there));
+            throw new ProblemException(HttpStatus.PRECONDITION_FAILED.value(), ProblemType.PRECONDITION_FAILED,
+                    there == null
+                            ? "there is no checkpoint at that instance, and the request asks for one (If-Match)"
+                            : "the checkpoint at instance " + there.instance()
+                                    + " is not as the request asks; its ETag is "
+                                    + tag(there));
         }
     }
 
@@ -133,7 +136,8 @@ public final class CheckpointController {
 
     private static void requireName(String name) {
         if (!Checkpoint.isName(name)) {
-            throw ProblemException.badRequest("name is '" + name + "'; must have at most " + Checkpoint.NAME_BYTES_MAX + " bytes in UTF-8");
+            throw ProblemException.badRequest(
+                    "name is '" + name + "'; must have at most " + Checkpoint.NAME_BYTES_MAX + " bytes in UTF-8");
         }
     }
 
@@ -145,7 +149,8 @@ public final class CheckpointController {
         try {
             return new PositionStates(log, store, target).at(instance);
         } catch (PositionGoneException e) {
-            throw ProblemException.gone("what the log amounts to at instance " + instance + " cannot be built any more: " + e.getMessage());
+            throw ProblemException.gone(
+                    "what the log amounts to at instance " + instance + " cannot be built any more: " + e.getMessage());
         }
     }
 

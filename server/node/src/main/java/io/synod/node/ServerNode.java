@@ -160,7 +160,8 @@ public final class ServerNode implements AutoCloseable {
             return new ServerNode(description, transport, calls, stores);
         } catch (IOException e) {
             stores.forEach(Runnable::run);
-            throw new StoreUnusableException("the store in " + description.learnerDirectory() + " cannot be used: " + e, e);
+            throw new StoreUnusableException("the store in " + description.learnerDirectory() + " cannot be used: " + e,
+                    e);
         } catch (RuntimeException e) {
             stores.forEach(Runnable::run);
             throw e;

@@ -29,8 +29,6 @@ import org.springframework.messaging.MessageChannel;
 @Import({NodeObservabilityConfiguration.class, HttpConfiguration.class})
 public class NodeConfiguration {
 
-
-
     @Bean
     PropertyValues paxosProperties(Environment environment) {
         return PaxosEnvironment.bind(environment);

@@ -45,7 +45,8 @@ class NodeObservabilityConfiguration {
     /** {@code datagrams} in {@code /actuator/info}. */
     @Bean
     InfoContributor datagramsInfoContributor(NodeDescription description, ServerNode node) {
-        return info -> info.withDetail("datagrams", DatagramAccess.of(node.core().keys().ring(), description.udp().bind()));
+        return info -> info.withDetail("datagrams",
+                DatagramAccess.of(node.core().keys().ring(), description.udp().bind()));
     }
 
     @Bean

@@ -31,7 +31,8 @@ class ValueSpellingsTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0", "50", "+50", "9ns", "9us", "50ms", "50MS", "3s", "2m", "1h", "7d", "PT1.5S", "pt2m", "P1D"})
+    @ValueSource(
+            strings = {"0", "50", "+50", "9ns", "9us", "50ms", "50MS", "3s", "2m", "1h", "7d", "PT1.5S", "pt2m", "P1D"})
     void times(String text) {
         assertThat(new ValueType.Time(true).parse("p", text)).isEqualTo(SPRING.convert(text, Duration.class));
     }

@@ -37,7 +37,8 @@ class TokenSecurityTests {
     private final Tickets tickets = new Tickets(System::nanoTime);
     private final FilterChainProxy chain = chain(new TokenRegistry(PropertyValues.of(Map.of("paxos.security.tokens",
             String.join(",", entry("app", HttpRole.READER, READER), entry("feed", HttpRole.SUBMITTER, SUBMITTER),
-                    entry("ops", HttpRole.OPERATOR, OPERATOR)))), System::nanoTime));
+                    entry("ops", HttpRole.OPERATOR, OPERATOR)))),
+            System::nanoTime));
 
     private FilterChainProxy chain(TokenRegistry registry) {
         TokenSecurityConfiguration configuration = new TokenSecurityConfiguration();

@@ -26,7 +26,8 @@ class PlainDatagramsTests {
                 new PeerDirectory(Map.of(), _ -> InetAddress.getLoopbackAddress(), (_, _) -> {});
                 UdpEndpoint endpoint = new UdpEndpoint(UdpSettings.of(new InetSocketAddress(bind, 0)))) {
             endpoint.open();
-            return Objects.requireNonNull(NodeHealth.transport(new UdpTransport(endpoint, peers), NO_KEYS).health()).getDetails();
+            return Objects.requireNonNull(NodeHealth.transport(new UdpTransport(endpoint, peers), NO_KEYS).health())
+                    .getDetails();
         }
     }
 

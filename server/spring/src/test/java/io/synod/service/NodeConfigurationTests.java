@@ -145,7 +145,7 @@ class NodeConfigurationTests {
             assertThat(health(context.getBean("quorumHealthIndicator"))).satisfies(quorum -> {
                 assertThat(quorum.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
                 assertThat(quorum.getDetails()).containsEntry("acceptor",
- "does not vote yet: waits for acceptor 1, acceptor 2");
+                        "does not vote yet: waits for acceptor 1, acceptor 2");
             });
             assertThat(health(context.getBean("membershipHealthIndicator")).getStatus()).isEqualTo(Status.UP);
             NodeViews rejoining = idleViews(context.getBean(ServerNode.class));
@@ -262,31 +262,30 @@ class NodeConfigurationTests {
         return java.util.Objects.requireNonNull(health);
     }
 
-        /** Stands for an acceptor that rejoins. */
-        private static RoleProbe<IdleView> idleProbe() {
-            return new RoleProbe<>() {
-                @Override
-                public RoleType role() {
-                    return RoleType.ACCEPTOR;
-                }
+    /** Stands for an acceptor that rejoins. */
+    private static RoleProbe<IdleView> idleProbe() {
+        return new RoleProbe<>() {
+            @Override
+            public RoleType role() {
+                return RoleType.ACCEPTOR;
+            }
 
-                @Override
-                public IdleView view(long nowNanos) {
-                    return new IdleView(Thread.currentThread().getName());
-                }
+            @Override
+            public IdleView view(long nowNanos) {
+                return new IdleView(Thread.currentThread().getName());
+            }
 
-                @Override
-                public Condition quorum(IdleView view) {
-                    return Condition.notOk("nobody is there");
-                }
+            @Override
+            public Condition quorum(IdleView view) {
+                return Condition.notOk("nobody is there");
+            }
 
-                @Override
-                public @Nullable String absence(IdleView view) {
-                    return "it rejoins";
-                }
-            };
-        }
-
+            @Override
+            public @Nullable String absence(IdleView view) {
+                return "it rejoins";
+            }
+        };
+    }
 
     private static NodeViews idleViews(ServerNode node) {
         return new NodeViews(node.loop(), node.core().node(), List.of(idleProbe()));

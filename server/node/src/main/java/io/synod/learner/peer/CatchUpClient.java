@@ -225,7 +225,8 @@ public final class CatchUpClient {
         try {
             LearnerSnapshot snapshot = peer.snapshot(offer.instance());
             LogState state = learner.read(snapshot);
-            boolean taken = loop.call((_, effects) -> learner.restore(snapshot, state, effects), LOOP_NANOS_MAX).accepted();
+            boolean taken =
+                    loop.call((_, effects) -> learner.restore(snapshot, state, effects), LOOP_NANOS_MAX).accepted();
             if (taken) {
                 copyCheckpoints(snapshot);
             }

@@ -71,7 +71,7 @@ public final class PeerSeals {
         byte[] asked = bytes(exchange.requestHeader(ASKED));
         if (asked == null) {
             throw ProblemException.badRequest("this cluster has a key: a learner of it"
-                            + " sends " + ASKED + ", " + 2 * TransferCipher.SALT_BYTES + " hexadecimal digits");
+                    + " sends " + ASKED + ", " + 2 * TransferCipher.SALT_BYTES + " hexadecimal digits");
         }
         byte[] answered = draw();
         SealKey key = ring.sending();

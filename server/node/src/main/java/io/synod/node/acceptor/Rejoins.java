@@ -2,8 +2,8 @@ package io.synod.node.acceptor;
 
 import io.synod.acceptor.Acceptor;
 import io.synod.acceptor.AcceptorView;
-import io.synod.acceptor.RejoinView;
 import io.synod.acceptor.RejoinRemedy;
+import io.synod.acceptor.RejoinView;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.protocol.message.AcceptorBeacon;

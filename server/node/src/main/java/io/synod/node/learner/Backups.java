@@ -123,10 +123,12 @@ public final class Backups {
 
     private Backup offer(String name) {
         if (!(store instanceof DurableLearnerStore durable)) {
-            throw ProblemException.conflict(ProblemType.NO_STORE, "this learner keeps its log in memory (paxos.learner.storage)");
+            throw ProblemException.conflict(ProblemType.NO_STORE,
+                    "this learner keeps its log in memory (paxos.learner.storage)");
         }
         if (!log.isMember()) {
-            throw ProblemException.conflict(ProblemType.STOPPED, log.stopped() + ": take the copy of a learner that is a member");
+            throw ProblemException.conflict(ProblemType.STOPPED,
+                    log.stopped() + ": take the copy of a learner that is a member");
         }
         if (store.stored() < 1) {
             throw ProblemException.conflict(ProblemType.NOT_DELIVERED, "nothing is stored here yet");
@@ -167,8 +169,9 @@ public final class Backups {
         } catch (IOException e) {
             drop(name);
             logger.error("A backup was refused, since not all that is stored here can be read: {}", e.getMessage());
-            throw ProblemException.conflict(ProblemType.DAMAGED, "not all that this learner stored can be read (" + e.getMessage()
-                    + "): take the copy of another learner");
+            throw ProblemException.conflict(ProblemType.DAMAGED,
+                    "not all that this learner stored can be read (" + e.getMessage()
+                            + "): take the copy of another learner");
         }
     }
 

@@ -37,7 +37,6 @@ public final class ReadPoints {
     /** Why no point is given for now; null while points are. */
     private volatile @Nullable String refused;
 
-
     ReadPoints(Learner learner, EventLoop loop, DeliveredLog delivered) {
         this.loop = loop;
         this.delivered = delivered;
@@ -77,9 +76,11 @@ public final class ReadPoints {
     private ProblemException late(ReadWait wait, long waitMillis) {
         String paused = delivered.paused();
         return wait.isAnswered()
-                ? ProblemException.unavailable(ProblemType.NOT_DELIVERED, "within " + waitMillis + " ms this learner has delivered up to"
-                        + " instance " + wait.delivered() + ", and must have delivered instance " + wait.instance()
-                        + (paused == null ? "" : "; " + paused))
+                ? ProblemException.unavailable(ProblemType.NOT_DELIVERED,
+                        "within " + waitMillis + " ms this learner has delivered up to"
+                                + " instance " + wait.delivered() + ", and must have delivered instance "
+                                + wait.instance()
+                                + (paused == null ? "" : "; " + paused))
                 : ProblemException.unavailable(ProblemType.NO_QUORUM, "within " + waitMillis + " ms " + wait.answers()
                         + " acceptors told this learner what they accepted, and " + wait.answersNeeded() + " must");
     }

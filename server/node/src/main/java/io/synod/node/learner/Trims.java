@@ -67,8 +67,9 @@ public final class Trims {
         }
         List<Integer> excluded = excluded(exclude);
         if (exclude != null && excluded.isEmpty()) {
-            throw ProblemException.badRequest("exclude is '" + exclude + "'; must be ids of other learners than " + learner + ", below "
-                    + learners.getAsInt() + ", with commas between them");
+            throw ProblemException.badRequest(
+                    "exclude is '" + exclude + "'; must be ids of other learners than " + learner + ", below "
+                            + learners.getAsInt() + ", with commas between them");
         }
         audit.accept("instance=" + number + (excluded.isEmpty() ? "" : " exclude=" + exclude));
         excluded.forEach(id -> log.warn("By request, acceptors are asked to trim without learner {}, if it has not"

@@ -31,7 +31,8 @@ public final class BufferedExchange implements PeerExchange {
             case "/peer/log" -> server.log(exchange.number("from"), exchange);
             case "/peer/checkpoints" -> server.checkpoints(exchange);
             case "/peer/snapshots" -> server.snapshots(exchange);
-            case "/peer/checkpoint" -> server.checkpoint(exchange.number("instance"), exchange.parameter("name"), exchange);
+            case "/peer/checkpoint" ->
+                    server.checkpoint(exchange.number("instance"), exchange.parameter("name"), exchange);
             default -> server.snapshot(exchange.number("instance"), (int) exchange.number("offset"), exchange);
         }
         return exchange.body.toByteArray();

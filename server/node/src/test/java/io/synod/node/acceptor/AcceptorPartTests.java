@@ -47,7 +47,8 @@ class AcceptorPartTests {
     private Path directory;
 
     private ServerNode durable(String pair) {
-        return LoneNode.start("role=acceptor", "acceptor.storage=durable", "acceptor.data-directory=" + directory, pair);
+        return LoneNode.start("role=acceptor", "acceptor.storage=durable", "acceptor.data-directory=" + directory,
+                pair);
     }
 
     private static AcceptorView view(ServerNode node) {
@@ -96,11 +97,13 @@ class AcceptorPartTests {
 
     @Test
     void anAcceptorThatStaysOutSaysHowItIsBroughtBack() {
-        assertThat(AcceptorStatusLogger.words(1, Status.OUT, "it has lost what it knew", RejoinRemedy.REJOIN)).isEqualTo(
-                "stays out: it has lost what it knew; ./synod rejoin acceptor 1 (POST /actuator/rejoin) brings it back");
+        assertThat(AcceptorStatusLogger.words(1, Status.OUT, "it has lost what it knew", RejoinRemedy.REJOIN))
+                .isEqualTo(
+                        "stays out: it has lost what it knew; ./synod rejoin acceptor 1 (POST /actuator/rejoin) brings it back");
         assertThat(AcceptorStatusLogger.words(1, Status.OUT, "EIO", RejoinRemedy.EMPTY_AND_REJOIN))
                 .contains("empty its directory");
-        assertThat(AcceptorStatusLogger.words(1, Status.OUT, "lost", RejoinRemedy.NEW_CLUSTER)).contains("nobody can rejoin");
+        assertThat(AcceptorStatusLogger.words(1, Status.OUT, "lost", RejoinRemedy.NEW_CLUSTER))
+                .contains("nobody can rejoin");
     }
 
     @Test

@@ -34,7 +34,8 @@ class ProposerPartTests {
     @Test
     void withoutAcceptorsItStartsAndSaysThatNobodyLeads() {
         try (ServerNode node = LoneNode.start("role=proposer")) {
-            ProposerView view = Objects.requireNonNull(node.views().current(node.proposer().probe(), ProposerView.class));
+            ProposerView view =
+                    Objects.requireNonNull(node.views().current(node.proposer().probe(), ProposerView.class));
 
             assertThat(view.state()).isEqualTo(Proposer.State.FOLLOWER);
             assertThat(node.views().quorums()).containsEntry(RoleType.PROPOSER,
@@ -96,7 +97,8 @@ class ProposerPartTests {
     void badValuesAreRefusedByName(String pair) {
         assertThatThrownBy(() -> LoneNode.start("role=proposer", "proposer." + pair))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageStartingWith("paxos.proposer." + pair.split("=")[0] + " is '").hasMessageContaining("must be");
+                .hasMessageStartingWith("paxos.proposer." + pair.split("=")[0] + " is '")
+                .hasMessageContaining("must be");
     }
 
     @Test
