@@ -82,7 +82,8 @@ public final class ReaderThread implements AutoCloseable {
             if (!closed) {
                 sink.onEnd(e instanceof CommandFailure known
                         ? known
-                        : new CommandFailure(ExitStatus.FAILED, "cannot read the learner at " + learner + ": " + e.getMessage(), e));
+                        : new CommandFailure(ExitStatus.FAILED,
+                                "cannot read the learner at " + learner + ": " + e.getMessage(), e));
             }
         }
     }

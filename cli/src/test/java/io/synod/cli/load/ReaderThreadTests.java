@@ -132,7 +132,8 @@ class ReaderThreadTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"4410, GONE what was delivered at 7:1 is not retained", "4409, FAILED the learner at", "4503, FAILED the learner at"})
+    @CsvSource({"4410, GONE what was delivered at 7:1 is not retained", "4409, FAILED the learner at",
+            "4503, FAILED the learner at"})
     void aCloseAfterWhichNothingCanFollowEndsTheReading(int code, String failure) throws Exception {
         try (ServerSocket learner = learner(); ReaderThread _ = reader(learner)) {
             serve(learner, 7);
@@ -148,7 +149,8 @@ class ReaderThreadTests {
         try (ServerSocket learner = learner(); ReaderThread _ = reader(learner); Socket socket = learner.accept()) {
             head(socket.getInputStream());
             socket.getOutputStream()
-                    .write(("HTTP/1.1 " + status + " No\r\nContent-Length: 0\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+                    .write(("HTTP/1.1 " + status + " No\r\nContent-Length: 0\r\n\r\n")
+                            .getBytes(StandardCharsets.UTF_8));
             assertThat(values.poll(20, TimeUnit.SECONDS)).startsWith(exit).contains("HTTP status " + status);
         }
     }

@@ -18,11 +18,12 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Unmatched;
 
 /** {@code tools/benchmarks/run alternate}. */
-@Command(name = "alternate", footer = "Options of 'synod bench', such as -o 100, may follow all others.", description = {
-        "Compares two clusters that run already.",
-        "They may have different SYNOD_JAVA_OPTS, for example. Each gets a 'synod bench' of this checkout, and the two loads "
-                + "take turns of half a second."
-})
+@Command(name = "alternate", footer = "Options of 'synod bench', such as -o 100, may follow all others.",
+        description = {
+                "Compares two clusters that run already.",
+                "They may have different SYNOD_JAVA_OPTS, for example. Each gets a 'synod bench' of this checkout, and the two loads "
+                        + "take turns of half a second."
+        })
 final class AlternateBenchmark extends TestbedBenchmark {
 
     @Parameters(index = "0", paramLabel = "FIRST-DATA", description = "The data directory of one cluster.")

@@ -28,14 +28,16 @@ import picocli.CommandLine.Parameters;
 })
 final class CompareBenchmark extends ClusterBenchmark {
 
-    @Parameters(index = "0", paramLabel = "CHECKOUT", description = "The root of the other checkout, which is not built anew.")
+    @Parameters(index = "0", paramLabel = "CHECKOUT",
+            description = "The root of the other checkout, which is not built anew.")
     private Path other = Path.of("");
 
     @Option(names = "--points", paramLabel = "OUTSTANDINGxBYTES", split = ",",
             defaultValue = "1x64,100x64,1000x64,100x1024", description = "The loads. Default: ${DEFAULT-VALUE}.")
     private List<Point> points = List.of();
 
-    @Option(names = "--turns", paramLabel = "N", description = "How often each point is measured. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--turns", paramLabel = "N",
+            description = "How often each point is measured. Default: ${DEFAULT-VALUE}.")
     private int turns = 3;
 
     @Mixin

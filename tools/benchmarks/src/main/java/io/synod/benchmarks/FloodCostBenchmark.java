@@ -29,7 +29,8 @@ final class FloodCostBenchmark extends ClusterBenchmark {
     private static final String SENDER = "io.synod.system.FloodSender";
     private static final int WARM_TURNS = 3;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "TURNS", description = "Loads of each kind. Default: ${DEFAULT-VALUE}.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "TURNS",
+            description = "Loads of each kind. Default: ${DEFAULT-VALUE}.")
     private int turns = 5;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "DURATION",
@@ -53,7 +54,7 @@ final class FloodCostBenchmark extends ClusterBenchmark {
         Jvm jvm = new Jvm(List.of("-Dsynod.root=" + Jvm.CHECKOUT,
                 "-Dsynod.version=" + System.getProperty("synod.version")), classPath);
         Child sender = testbed.start(jvm, SENDER, List.of(cluster.directory(), cluster.portOffset()));
-        sender.awaitText("ready");
+        sender.awaitText("waiting for orders");
         for (int i = 0; i < WARM_TURNS; i++) {
             cluster.warm(Point.BUSY, timing.total());
         }

@@ -25,10 +25,11 @@ import picocli.CommandLine.Parameters;
 })
 final class LibraryBenchmark extends ClusterBenchmark {
 
-    /** The load beside the reads outlasts them by so long, since their JVM has to start and connect first. */
-    private static final Span READS_START = Span.seconds(3);
+    /** The load beside the reads is ended when they are; this is longer than they take. */
+    private static final Span BESIDE_READS = Span.seconds(86_400);
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "TURNS", description = "How often each load runs. Default: ${DEFAULT-VALUE}.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "TURNS",
+            description = "How often each load runs. Default: ${DEFAULT-VALUE}.")
     private int turns = 3;
 
     @Mixin
@@ -55,9 +56,10 @@ final class LibraryBenchmark extends ClusterBenchmark {
                 }
                 for (int callers : List.of(1, 1_000)) {
                     renewIfInMemory(cluster);
-                    Child writes = cluster.startBench(Point.of(10), Timing.cold(timing.total().plus(READS_START)));
-                    results.turn("read, callers: " + callers, () -> library(testbed, cluster, "read", callers));
-                    writes.await(READS_START);
+                    try (Child writes = cluster.startBench(Point.of(10), Timing.cold(BESIDE_READS))) {
+                        results.turn("read, callers: " + callers, () -> library(testbed, cluster, "read", callers));
+                        writes.requireNoFailure();
+                    }
                 }
                 renewIfInMemory(cluster);
                 results.turn("100 callers, a lock each", () -> library(testbed, cluster, "lock", 100));

@@ -49,10 +49,12 @@ final class LimitsBenchmark extends ClusterBenchmark {
     private static final Pattern COMPILER = Pattern.compile("\\(C[12] Compiler[^)]*\\)(?: \\S+){11} (\\d+) (\\d+)");
     private static final int TICK_MILLIS = 10;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "TURNS", description = "How often each load runs. Default: ${DEFAULT-VALUE}.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "TURNS",
+            description = "How often each load runs. Default: ${DEFAULT-VALUE}.")
     private int turns = 3;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "memory|durable", description = "The storage. Default: ${DEFAULT-VALUE}.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "memory|durable",
+            description = "The storage. Default: ${DEFAULT-VALUE}.")
     private Storage storage = Storage.DURABLE;
 
     @Option(names = "--first-seconds", paramLabel = "TIME",

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 final class ProcessorShares {
 
     /** The head of the table from its second column on, and the rule below the whole head. */
-    static final String HEAD = "| idle | kernel | cipher | RocksDB | JVM | libraries | Synod |\n|---|---|---|---|---|---|---|---|";
+    static final String HEAD =
+            "| idle | kernel | cipher | RocksDB | JVM | libraries | Synod |\n|---|---|---|---|---|---|---|---|";
 
     /** In the order of the columns. */
     private enum Activity {

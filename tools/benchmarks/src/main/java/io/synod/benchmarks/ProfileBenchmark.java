@@ -39,7 +39,8 @@ final class ProfileBenchmark extends ClusterBenchmark {
     private static final String[] NAMING = {"-XX:+UnlockDiagnosticVMOptions", "-XX:+DumpPerfMapAtExit"};
     private static final Span FIRST_SECONDS = Span.seconds(2);
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "memory|durable", description = "The storage. Default: ${DEFAULT-VALUE}.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "memory|durable",
+            description = "The storage. Default: ${DEFAULT-VALUE}.")
     private Storage storage = Storage.DURABLE;
 
     @Mixin
@@ -58,7 +59,8 @@ final class ProfileBenchmark extends ClusterBenchmark {
     @Override
     protected void run(Testbed testbed) throws IOException, InterruptedException {
         try {
-            perf(testbed, Span.NONE, "record", "-q", "-a", "-o", testbed.directory().resolve("trial.perf").toString(), "true");
+            perf(testbed, Span.NONE, "record", "-q", "-a", "-o", testbed.directory().resolve("trial.perf").toString(),
+                    "true");
         } catch (IOException | CommandFailure e) {
             throw new CommandFailure(ExitStatus.FAILED,
                     "perf cannot sample this machine; install linux-perf, and be root: " + e.getMessage(), e);
@@ -97,11 +99,13 @@ final class ProfileBenchmark extends ClusterBenchmark {
         if (storage == Storage.DURABLE) {
             String post = PostTarget.class.getName();
             String service = cluster.http("client-0");
-            testbed.load(Jvm.LIKE_A_SERVICE, post, Point.of(100), new Timing(timing.warmup().times(2), timing.duration()),
+            testbed.load(Jvm.LIKE_A_SERVICE, post, Point.of(100),
+                    new Timing(timing.warmup().times(2), timing.duration()),
                     service, "POST");
             for (int connections : List.of(100, 10, 1)) {
                 sample(testbed, "POST by " + connections, timing.warmup(), whole -> testbed
-                        .startLoad(Jvm.LIKE_A_SERVICE.with(NAMING), post, Point.of(connections), whole, service, "POST"));
+                        .startLoad(Jvm.LIKE_A_SERVICE.with(NAMING), post, Point.of(connections), whole, service,
+                                "POST"));
             }
         }
     }

@@ -31,10 +31,12 @@ final class ScrapeCostBenchmark extends ClusterBenchmark {
               sleep 1
             done""";
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "OUTSTANDING", description = "Values under way. Default: ${DEFAULT-VALUE}.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "OUTSTANDING",
+            description = "Values under way. Default: ${DEFAULT-VALUE}.")
     private int outstanding = 100;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "TURNS", description = "Loads of each kind. Default: ${DEFAULT-VALUE}.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "TURNS",
+            description = "Loads of each kind. Default: ${DEFAULT-VALUE}.")
     private int turns = 5;
 
     @Mixin

@@ -22,10 +22,12 @@ import picocli.CommandLine.Parameters;
 })
 final class SealCostBenchmark extends ClusterBenchmark {
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "OUTSTANDING", description = "Values under way. Default: ${DEFAULT-VALUE}.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "OUTSTANDING",
+            description = "Values under way. Default: ${DEFAULT-VALUE}.")
     private int outstanding = 1;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "TURNS", description = "Loads on each cluster. Default: ${DEFAULT-VALUE}.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "TURNS",
+            description = "Loads on each cluster. Default: ${DEFAULT-VALUE}.")
     private int turns = 6;
 
     @Mixin

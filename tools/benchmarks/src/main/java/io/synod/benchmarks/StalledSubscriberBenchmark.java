@@ -38,10 +38,12 @@ final class StalledSubscriberBenchmark extends ClusterBenchmark {
     @Parameters(index = "0", arity = "0..1", paramLabel = "binary|json", description = "What they read. Default: json.")
     private Subscription.Frames frames = Subscription.Frames.JSON;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "OUTSTANDING", description = "Values under way. Default: ${DEFAULT-VALUE}.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "OUTSTANDING",
+            description = "Values under way. Default: ${DEFAULT-VALUE}.")
     private int outstanding = 10;
 
-    @Option(names = "--stall", paramLabel = "TIME", description = "How long the one reads nothing. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--stall", paramLabel = "TIME",
+            description = "How long the one reads nothing. Default: ${DEFAULT-VALUE}.")
     private Span stall = Span.seconds(60);
 
     @Override

@@ -19,13 +19,16 @@ import picocli.CommandLine.Parameters;
 })
 final class StoreRecoveryBenchmark extends TestbedBenchmark {
 
-    private static final Jvm ACCEPTOR = Jvm.PLAIN.with("-Xmx512m", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED");
+    private static final Jvm ACCEPTOR =
+            Jvm.PLAIN.with("-Xmx512m", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED");
     private static final Span FILL_MAX = Span.seconds(3_600);
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "BYTES", description = "The size of an instance. Default: ${DEFAULT-VALUE}.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "BYTES",
+            description = "The size of an instance. Default: ${DEFAULT-VALUE}.")
     private int bytes = 100;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "TURNS", description = "How often it is read. Default: ${DEFAULT-VALUE}.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "TURNS",
+            description = "How often it is read. Default: ${DEFAULT-VALUE}.")
     private int turns = 3;
 
     @Override

@@ -35,13 +35,15 @@ final class SubscribersBenchmark extends ClusterBenchmark {
     @Parameters(index = "0", paramLabel = "COUNT", description = "How many subscribe.")
     private int count;
 
-    @Parameters(index = "1", paramLabel = "binary|json|idle", description = "What they read; idle ones are sent nothing.")
+    @Parameters(index = "1", paramLabel = "binary|json|idle",
+            description = "What they read; idle ones are sent nothing.")
     private String kind = "";
 
     @Parameters(index = "2", paramLabel = "OUTSTANDING", description = "Values under way.")
     private int outstanding;
 
-    @Option(names = "--turns", paramLabel = "N", description = "Loads with and without them. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--turns", paramLabel = "N",
+            description = "Loads with and without them. Default: ${DEFAULT-VALUE}.")
     private int turns = 3;
 
     @Mixin
@@ -82,7 +84,8 @@ final class SubscribersBenchmark extends ClusterBenchmark {
                 subscriptions.add(subscribe(cluster.http(learner)));
             }
             // The first line of bench comes a second after its warm-up, and is the sign to begin counting.
-            Child bench = cluster.startBench(point, new Timing(timing.warmup(), timing.duration().plus(Span.seconds(1))));
+            Child bench =
+                    cluster.startBench(point, new Timing(timing.warmup(), timing.duration().plus(Span.seconds(1))));
             bench.awaitText("values/s");
             long[] before = subscriptions.stream().mapToLong(Subscription::values).toArray();
             Thread.sleep(timing.duration().toDuration());

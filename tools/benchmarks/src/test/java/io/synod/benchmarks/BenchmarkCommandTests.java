@@ -26,13 +26,15 @@ class BenchmarkCommandTests {
             """)
     void wrongArgumentsAreRefusedBeforeAnythingStarts(String arguments, String cause) {
         StringWriter err = new StringWriter();
-        assertThat(BenchmarkCommand.commandLine().setErr(new PrintWriter(err)).execute(arguments.split(" "))).isEqualTo(2);
+        assertThat(BenchmarkCommand.commandLine().setErr(new PrintWriter(err)).execute(arguments.split(" ")))
+                .isEqualTo(2);
         assertThat(err.toString()).contains(cause);
     }
 
     @Test
     void theValueOfAnOptionOfSynodUpIsNotTakenForAParameter() {
-        ParseResult parsed = BenchmarkCommand.commandLine().parseArgs("seal-cost", "100", "--acceptors", "5").subcommand();
+        ParseResult parsed =
+                BenchmarkCommand.commandLine().parseArgs("seal-cost", "100", "--acceptors", "5").subcommand();
         assertThat(parsed.matchedPositionals()).hasSize(1);
         assertThat(parsed.unmatched()).containsExactly("--acceptors", "5");
     }

@@ -32,12 +32,12 @@ final class FloodSender {
 
     public static void main(String[] args) throws IOException {
         ProcessCluster cluster =
-                ProcessCluster.resume(Synod.asShipped(Path.of(args[0]), Map.of()), Integer.parseInt(args[1]));
+                ProcessCluster.running(Synod.asShipped(Path.of(args[0]), Map.of()), Integer.parseInt(args[1]));
         HostileDatagrams hostile =
                 new HostileDatagrams(SEED, Relays.recordASubmit(cluster), EnumSet.allOf(HostileDatagrams.Kind.class));
         BufferedReader orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         try (DatagramSocket unread = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            System.out.println("ready");
+            System.out.println("waiting for orders");
             int number = 0;
             for (String kind = orders.readLine(); kind != null; kind = orders.readLine()) {
                 List<Integer> ports = kind.equals("flood")

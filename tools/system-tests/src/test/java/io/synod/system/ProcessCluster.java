@@ -93,6 +93,11 @@ final class ProcessCluster implements AutoCloseable {
         return new ProcessCluster(synod, portOffset);
     }
 
+    /** Returns a cluster that another process has started. */
+    static ProcessCluster running(Synod synod, int portOffset) {
+        return new ProcessCluster(synod, portOffset);
+    }
+
     /** Starts a cluster whose log continues from a backup. */
     static ProcessCluster restored(Path directory, Path backup, String... options) {
         return start(new Synod(directory), List.of("restore", backup.toString()), options);

@@ -27,7 +27,8 @@ public final class Alternation {
         timing.check();
         if (timing.duration().millis() % 1_000 != 0) {
             throw new CommandFailure(ExitStatus.USAGE,
-                    "loads take turns of half a second, so the duration must be whole seconds, not " + timing.duration());
+                    "loads take turns of half a second, so the duration must be whole seconds, not "
+                            + timing.duration());
         }
     }
 

@@ -80,6 +80,7 @@ public final class Child implements AutoCloseable {
 
     /** Writes a line to the standard input of the process. */
     public void tell(String line) throws IOException {
+        requireNoFailure();
         process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
         process.getOutputStream().flush();
     }

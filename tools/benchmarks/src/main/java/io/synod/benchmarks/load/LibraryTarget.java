@@ -92,9 +92,9 @@ public final class LibraryTarget implements LoadTarget {
     /** Keeps chains of calls under way, in each of which the outcome of one call begins the next. */
     private static void pipeline(LoadGenerator load, Supplier<CompletableFuture<?>> call) throws InterruptedException {
         CountDownLatch ended = new CountDownLatch(load.outstanding());
-        load.begin();
-        // One outcome begins all chains, so that their calls go out together from the first on.
+        // One outcome begins the warm-up and all chains, so that their calls go out together from the first on.
         var _ = call.get().whenComplete((_, _) -> {
+            load.begin();
             for (int i = 0; i < load.outstanding(); i++) {
                 next(load, call, ended, i % TIMED_EVERY == 0);
             }
