@@ -46,7 +46,7 @@ final class PeersBenchmark extends ClusterBenchmark {
 
     @Option(names = "--against", paramLabel = "jgroups|aeron|etcd", split = ",",
             description = "The peers. Default: jgroups,aeron; for put-get jgroups, and etcd where that is on the path.")
-    private List<Peer> peers = new ArrayList<>();
+    private List<PeerSystem> peers = new ArrayList<>();
 
     @Option(names = "--points", paramLabel = "OUTSTANDINGxBYTES", split = ",",
             description = "The loads. Default: 1x64,10x64,100x64,1000x64,100x1024; for put-get 10x64,100x64.")
@@ -93,7 +93,7 @@ final class PeersBenchmark extends ClusterBenchmark {
         if (peers.isEmpty()) {
             peers = usualPeers();
         }
-        Peer unfit = appends() ? Peer.ETCD : Peer.AERON;
+        PeerSystem unfit = appends() ? PeerSystem.ETCD : PeerSystem.AERON;
         require(!peers.contains(unfit), unfit.title() + " has no client for the workload " + workload);
     }
 
@@ -103,21 +103,21 @@ final class PeersBenchmark extends ClusterBenchmark {
         }
     }
 
-    private List<Peer> usualPeers() {
+    private List<PeerSystem> usualPeers() {
         if (appends()) {
-            return List.of(Peer.JGROUPS, Peer.AERON);
+            return List.of(PeerSystem.JGROUPS, PeerSystem.AERON);
         }
         if (Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, "etcd")))) {
-            return List.of(Peer.JGROUPS, Peer.ETCD);
+            return List.of(PeerSystem.JGROUPS, PeerSystem.ETCD);
         }
         System.err.println("etcd is left out: it is not on the path; install it, such as the package etcd-server");
-        return List.of(Peer.JGROUPS);
+        return List.of(PeerSystem.JGROUPS);
     }
 
     @Override
     protected void run(Testbed testbed) throws IOException, InterruptedException {
-        String[] columns = Stream.concat(Stream.of("Synod"), peers.stream().map(Peer::title)).toArray(String[]::new);
+        String[] columns = Stream.concat(Stream.of("Synod"), peers.stream().map(PeerSystem::title)).toArray(String[]::new);
         try (Results results = new Results("storage | bytes | " + (appends() ? "outstanding" : "callers"),
                 appends() ? "values/s" : "operations/s", columns)) {
             for (int turn = 0; turn < turns; turn++) {
@@ -137,20 +137,20 @@ final class PeersBenchmark extends ClusterBenchmark {
                     storage == Storage.MEMORY && !appends() ? LONG_MEMORY : Map.of());
             measure(appends()
                     ? cluster::bench
-                    : (point, timing) -> testbed.load(Peer.JVM, Peer.PACKAGE + "SynodPutGet", point, timing,
+                    : (point, timing) -> testbed.load(PeerSystem.JVM, PeerSystem.PACKAGE + "SynodPutGet", point, timing,
                             cluster.file()),
                     storage, results, 0);
         }
     }
 
-    private void measurePeer(Path parent, Peer peer, Storage storage, Results results, int column)
+    private void measurePeer(Path parent, PeerSystem peer, Storage storage, Results results, int column)
             throws IOException, InterruptedException {
         try (Testbed memory = new Testbed(Files.isWritable(SHARED_MEMORY) ? SHARED_MEMORY : parent);
                 Testbed testbed = new Testbed(parent)) {
             int port = FIRST_PORT + portOffset();
             peer.start(testbed, port, storage, (storage == Storage.MEMORY ? memory : testbed).directory(),
                     memory.directory());
-            Jvm client = Peer.JVM.with("-Daeron.dir=" + memory.directory().resolve("driver-client"));
+            Jvm client = PeerSystem.JVM.with("-Daeron.dir=" + memory.directory().resolve("driver-client"));
             measure((point, timing) -> testbed.load(client, peer.program(appends() ? "Client" : "PutGet"), point,
                     timing, port), storage, results, column);
         }

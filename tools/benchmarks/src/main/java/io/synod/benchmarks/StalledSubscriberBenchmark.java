@@ -36,7 +36,7 @@ final class StalledSubscriberBenchmark extends ClusterBenchmark {
     private static final Span CONNECTING = Span.seconds(3);
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "binary|json", description = "What they read. Default: json.")
-    private Subscription.Frames frames = Subscription.Frames.JSON;
+    private CountingReader.Frames frames = CountingReader.Frames.JSON;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "OUTSTANDING",
             description = "Values under way. Default: ${DEFAULT-VALUE}.")
@@ -57,17 +57,17 @@ final class StalledSubscriberBenchmark extends ClusterBenchmark {
         BenchCluster cluster = up(testbed);
         String learner = cluster.http(cluster.learner());
         ServiceCalls calls = ServiceCalls.plain();
-        List<Subscription> all =
-                Stream.generate(() -> Subscription.toAll(calls, learner, frames)).limit(NEIGHBOURS + 1).toList();
+        List<CountingReader> all =
+                Stream.generate(() -> CountingReader.toAll(calls, learner, frames)).limit(NEIGHBOURS + 1).toList();
         try {
             Thread.sleep(CONNECTING.toDuration());
             watch(cluster, all.getFirst(), all.subList(1, all.size()));
         } finally {
-            all.forEach(Subscription::close);
+            all.forEach(CountingReader::close);
         }
     }
 
-    private void watch(BenchCluster cluster, Subscription stalled, List<Subscription> neighbours)
+    private void watch(BenchCluster cluster, CountingReader stalled, List<CountingReader> neighbours)
             throws IOException, InterruptedException {
         Span step = stall.times(1.0 / STEPS_HALTED);
         Span whole = step.times(STEPS_BEFORE + STEPS_HALTED + STEPS_AFTER);
@@ -84,7 +84,7 @@ final class StalledSubscriberBenchmark extends ClusterBenchmark {
                 stalled.resume();
             }
             Thread.sleep(step.toDuration());
-            long now = neighbours.stream().mapToLong(Subscription::values).sum() / NEIGHBOURS;
+            long now = neighbours.stream().mapToLong(CountingReader::values).sum() / NEIGHBOURS;
             long behind = neighbours.getFirst().values() - stalled.values();
             String state = i >= STEPS_BEFORE && i < STEPS_BEFORE + STEPS_HALTED ? "is halted" : "reads";
             System.out.printf(Locale.ROOT, "| %.1f | %s | %,d | %,d | %d |%n", (i + 1) * step.millis() / 1e3,

@@ -78,7 +78,7 @@ final class SubscribersBenchmark extends ClusterBenchmark {
     private Figure subscribed(BenchCluster cluster, Point point) throws IOException, InterruptedException {
         String learner = cluster.learner();
         long megabytesBefore = cluster.megabytes(learner, "Rss");
-        List<Subscription> subscriptions = new ArrayList<>();
+        List<CountingReader> subscriptions = new ArrayList<>();
         try {
             for (int i = 0; i < count; i++) {
                 subscriptions.add(subscribe(cluster.http(learner)));
@@ -87,7 +87,7 @@ final class SubscribersBenchmark extends ClusterBenchmark {
             Child bench =
                     cluster.startBench(point, new Timing(timing.warmup(), timing.duration().plus(Span.seconds(1))));
             bench.awaitText("values/s");
-            long[] before = subscriptions.stream().mapToLong(Subscription::values).toArray();
+            long[] before = subscriptions.stream().mapToLong(CountingReader::values).toArray();
             Thread.sleep(timing.duration().toDuration());
             DoubleSummaryStatistics rates = IntStream.range(0, count)
                     .mapToDouble(i -> (subscriptions.get(i).values() - before[i]) * 1e3 / timing.duration().millis())
@@ -95,17 +95,17 @@ final class SubscribersBenchmark extends ClusterBenchmark {
             System.out.printf(Locale.ROOT,
                     "received %,.0f values/s together, each %,.0f to %,.0f; the learner grew from %d to %d MB%n",
                     rates.getSum(), rates.getMin(), rates.getMax(), megabytesBefore, cluster.megabytes(learner, "Rss"));
-            subscriptions.stream().map(Subscription::ended).filter(Objects::nonNull).distinct()
+            subscriptions.stream().map(CountingReader::ended).filter(Objects::nonNull).distinct()
                     .forEach(why -> System.out.println("ended: " + why));
             return Figure.read(bench.await(Span.NONE));
         } finally {
-            subscriptions.forEach(Subscription::close);
+            subscriptions.forEach(CountingReader::close);
         }
     }
 
-    private Subscription subscribe(String learner) {
+    private CountingReader subscribe(String learner) {
         return kind.equals("idle")
-                ? Subscription.idle(calls, learner)
-                : Subscription.toAll(calls, learner, Subscription.Frames.valueOf(kind.toUpperCase(Locale.ROOT)));
+                ? CountingReader.idle(calls, learner)
+                : CountingReader.toAll(calls, learner, CountingReader.Frames.valueOf(kind.toUpperCase(Locale.ROOT)));
     }
 }

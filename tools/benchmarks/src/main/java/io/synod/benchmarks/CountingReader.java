@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Follows a learner's WebSocket from the present on, counts the values, and sums up what came in which order. Binary frames are read
  * by the library's reader. The library reads no JSON, so those frames, one for each value, are counted as they are.
  */
-final class Subscription implements AutoCloseable {
+final class CountingReader implements AutoCloseable {
 
     /** The frames that a learner sends. */
     enum Frames {
@@ -36,25 +36,25 @@ final class Subscription implements AutoCloseable {
     private volatile @Nullable String ended;
 
     /** Subscribes to the binary frames of a learner at host:port. */
-    private Subscription(ServiceCalls calls, String learner) {
+    private CountingReader(ServiceCalls calls, String learner) {
         disconnect = new ReaderThread(PeerAddress.parse(learner), calls, "latest", new BinarySink())::close;
     }
 
     /** Subscribes to JSON frames. */
-    private Subscription(ServiceCalls calls, URI uri) {
+    private CountingReader(ServiceCalls calls, URI uri) {
         disconnect = calls.client().newWebSocketBuilder().buildAsync(uri, new JsonListener()).join()::abort;
     }
 
     /** Subscribes to all values of a learner at host:port. */
-    static Subscription toAll(ServiceCalls calls, String learner, Frames frames) {
+    static CountingReader toAll(ServiceCalls calls, String learner, Frames frames) {
         return frames == Frames.BINARY
-                ? new Subscription(calls, learner)
-                : new Subscription(calls, URI.create("ws://" + learner + "/ws/values?from=latest"));
+                ? new CountingReader(calls, learner)
+                : new CountingReader(calls, URI.create("ws://" + learner + "/ws/values?from=latest"));
     }
 
     /** Subscribes to the values of a session that never submits. */
-    static Subscription idle(ServiceCalls calls, String learner) {
-        return new Subscription(calls, URI.create("ws://" + learner + "/ws/values?from=latest&client=999999999999/0"));
+    static CountingReader idle(ServiceCalls calls, String learner) {
+        return new CountingReader(calls, URI.create("ws://" + learner + "/ws/values?from=latest&client=999999999999/0"));
     }
 
     long values() {
@@ -62,7 +62,7 @@ final class Subscription implements AutoCloseable {
     }
 
     /** Returns whether both have received the same values in the same order. */
-    boolean hasTheSameAs(Subscription other) {
+    boolean hasTheSameAs(CountingReader other) {
         return values == other.values && sum == other.sum;
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Another replicated log, which runs as three servers on this machine. The module {@code peers} has its programs. */
-enum Peer {
+enum PeerSystem {
     JGROUPS("JGroups-raft", "JGroups"),
     AERON("Aeron Cluster", "Aeron"),
     ETCD("etcd", "Etcd");
@@ -34,7 +34,7 @@ enum Peer {
     private final String title;
     private final String classPrefix;
 
-    Peer(String title, String classPrefix) {
+    PeerSystem(String title, String classPrefix) {
         this.title = title;
         this.classPrefix = classPrefix;
     }
