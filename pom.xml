@@ -61,7 +61,6 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <archunit.version>1.5.0</archunit.version>
-    <commons-compress.version>1.28.0</commons-compress.version>
     <error-prone.version>2.52.0</error-prone.version>
     <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -81,8 +80,6 @@
     <skipTests>false</skipTests>
     <!-- So that -Dtest=Name -pl x -am does not fail in the modules that have no such test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-    <!-- "plain" makes only the archive without a runtime; "all" also the archive with one, and the package for Debian. -->
-    <synod.archives>plain</synod.archives>
     <!-- A bill of materials that an earlier release left among the classes may name other libraries than this build packs. -->
     <synod.jar.excludes>META-INF/sbom/**</synod.jar.excludes>
     <!-- The highest tier of the JVM that runs the linters: 1 is C1, 4 is C2. -->
@@ -617,7 +614,6 @@
         </property>
       </activation>
       <properties>
-        <synod.archives>all</synod.archives>
         <synod.jar.excludes>nothing</synod.jar.excludes>
         <synod.phase.bill-of-materials>prepare-package</synod.phase.bill-of-materials>
         <synod.phase.documentation>verify</synod.phase.documentation>
@@ -638,7 +634,6 @@
         <module>tools/system-tests/boot-4.0</module>
       </modules>
       <properties>
-        <synod.archives>all</synod.archives>
         <synod.jar.excludes>nothing</synod.jar.excludes>
         <synod.phase.bill-of-materials>prepare-package</synod.phase.bill-of-materials>
         <synod.phase.documentation>verify</synod.phase.documentation>
