@@ -20,6 +20,7 @@ import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,8 @@ public final class ServiceCalls {
 
     private final @Nullable Path tokenFile;
     private final @Nullable SSLContext tls;
+    /** The JDK uses a connection again only for a call with the very same factory, and a context makes a new one each time. */
+    private final @Nullable SSLSocketFactory sockets;
     private @Nullable HttpClient client;
 
     /**
@@ -56,6 +59,7 @@ public final class ServiceCalls {
     public ServiceCalls(@Nullable Path tokenFile, @Nullable SSLContext tls) {
         this.tokenFile = tokenFile;
         this.tls = tls;
+        this.sockets = tls == null ? null : tls.getSocketFactory();
     }
 
     /** Without a token and without TLS. */
@@ -167,8 +171,8 @@ public final class ServiceCalls {
      * @throws IOException if the token cannot be read
      */
     public void prepare(HttpURLConnection connection) throws IOException {
-        if (tls != null && connection instanceof HttpsURLConnection secured) {
-            secured.setSSLSocketFactory(tls.getSocketFactory());
+        if (sockets != null && connection instanceof HttpsURLConnection secured) {
+            secured.setSSLSocketFactory(sockets);
         }
         String authorization = authorization();
         if (authorization != null) {

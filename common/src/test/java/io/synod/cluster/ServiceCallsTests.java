@@ -8,10 +8,13 @@ import io.synod.udp.PeerAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,5 +91,18 @@ class ServiceCallsTests {
         PeerAddress address = address();
         stop();
         assertThatThrownBy(() -> ServiceCalls.plain().call(address, "/a", null, WAIT)).isInstanceOf(IOException.class);
+    }
+
+    /** Otherwise each call would make a handshake and leave its connection idle. */
+    @Test
+    void callsOverTlsShareTheirSocketFactory() throws Exception {
+        ServiceCalls calls = new ServiceCalls(null, SSLContext.getDefault());
+        HttpsURLConnection first = (HttpsURLConnection) URI.create("https://127.0.0.1:1/").toURL().openConnection();
+        HttpsURLConnection second = (HttpsURLConnection) first.getURL().openConnection();
+
+        calls.prepare(first);
+        calls.prepare(second);
+
+        assertThat(first.getSSLSocketFactory()).isSameAs(second.getSSLSocketFactory());
     }
 }

@@ -5,6 +5,7 @@ import static io.synod.cluster.PaxosProperties.LEARNER_FREE_BYTES_MIN;
 import static io.synod.cluster.PaxosProperties.SUBSCRIBERS_MAX;
 import static io.synod.cluster.PaxosProperties.SUBSCRIBER_SILENCE_MAX;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.synod.cluster.PropertyValues;
 import io.synod.cluster.ServiceCalls;
 import io.synod.http.ProblemJson;
@@ -13,9 +14,11 @@ import io.synod.http.Tickets;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.LogWatch;
 import io.synod.node.ServerNode;
+import io.synod.node.learner.Backups;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.status.StoreProbe;
 import java.time.Duration;
+import org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomizer;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -83,6 +86,15 @@ public class LearnerConfiguration {
     @Bean
     BackupEndpoint backupEndpoint(LearnerPart learner) {
         return new BackupEndpoint(learner.backups());
+    }
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    private interface WithoutNulls {}
+
+    /** A file of a backup that has no checksum has no such member in JSON. */
+    @Bean
+    static JsonMapperBuilderCustomizer backupFilesWithoutNulls() {
+        return builder -> builder.addMixIn(Backups.BackupFile.class, WithoutNulls.class);
     }
 
     @Bean

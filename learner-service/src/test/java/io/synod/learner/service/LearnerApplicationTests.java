@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.Deliveries;
+import io.synod.node.learner.Backups;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
@@ -28,6 +29,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.web.filter.FormContentFilter;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The whole service with a socket of its own, and no acceptor anywhere. */
 @SpringBootTest(
@@ -296,5 +298,10 @@ class LearnerApplicationTests {
         HttpResponse<String> post = send(HttpRequest.newBuilder().POST(form), "/ws/values");
         assertThat(post.statusCode()).isEqualTo(405);
         assertThat(post.body()).contains("problem:method-not-allowed", "use GET");
+    }
+
+    @Test
+    void aFileOfABackupWithoutAChecksumHasNoSuchMember(@Autowired JsonMapper mapper) {
+        assertThat(mapper.writeValueAsString(new Backups.BackupFile("a", 1, null))).isEqualTo("{\"path\":\"a\",\"bytes\":1}");
     }
 }

@@ -77,6 +77,8 @@ public final class ServerNode implements AutoCloseable {
     private final DropLog dropLog;
     /** What closes the stores, the last one opened first. */
     private final Deque<Runnable> stores;
+    /** Whether this class runs the loop, and so must wait for its end. */
+    private volatile boolean runsLoop;
 
     private ServerNode(NodeDescription description, UdpTransport transport, ServiceCalls calls, Deque<Runnable> stores)
             throws IOException {
@@ -138,6 +140,7 @@ public final class ServerNode implements AutoCloseable {
                 new ServiceCalls(HttpTokens.ownFile(description.properties()), null));
         try {
             node.loop().start("paxos-loop");
+            node.runsLoop = true;
         } catch (IOException e) {
             node.close();
             throw new UdpBindException(description.udp().bind(), e);
@@ -148,7 +151,7 @@ public final class ServerNode implements AutoCloseable {
 
     /**
      * Opens a node's stores, for a caller that carries the datagrams in its own way. That caller binds the socket, runs
-     * {@link #loop}, and then calls {@link #loopStarted}. If this method throws, no store stays open.
+     * {@link #loop}, and then calls {@link #loopStarted}; at the end it calls {@link #loopStops}, ends the loop, and closes the node. If this method throws, no store stays open.
      *
      * @param calls how the node calls other learners
      * @throws ConfigurationException if a property is wrong
@@ -208,18 +211,23 @@ public final class ServerNode implements AutoCloseable {
         StartLog.write(core, transport);
     }
 
-    /**
-     * Stops the node in good order, and closes its socket and stores. It waits up to 5 s for the loop. Closing a node again does
-     * nothing.
-     */
-    @Override
-    public synchronized void close() {
+    /** Ends the threads beside the loop, and tells readers of the log that it ends. They need the loop, so they end before it. */
+    public void loopStops() {
         parts.forEach(RolePart::stop);
         dropLog.close();
         core.keys().close();
+    }
+
+    /**
+     * Stops the node in good order, and closes its socket and stores. It waits up to 5 s for a loop that {@link #start} started.
+     * Closing a node again does nothing.
+     */
+    @Override
+    public synchronized void close() {
+        loopStops();
         loop().stop();
         try {
-            if (!loop().awaitEnd(TimeUnit.SECONDS.toNanos(STOP_SECONDS_MAX))) {
+            if (runsLoop && !loop().awaitEnd(TimeUnit.SECONDS.toNanos(STOP_SECONDS_MAX))) {
                 log.warn("The loop did not stop within {} s; the socket is closed under it", STOP_SECONDS_MAX);
             }
         } catch (InterruptedException _) {

@@ -34,6 +34,7 @@ final class NodeLifecycle implements SmartLifecycle {
 
     @Override
     public void stop() {
+        node.loopStops();
         inbound.stop();
     }
 

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class StoreOpening {
 
     /** How much room there is, and how to wait for it; tests put another in its place. */
-    interface Room {
+    interface FreeSpace {
         long freeBytes(Path path) throws IOException;
 
         void pause() throws InterruptedException;
@@ -28,7 +28,7 @@ public final class StoreOpening {
     private static final long LOOK_MILLIS = 500;
     private static final long SAY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private static final Room DISK = new Room() {
+    private static final FreeSpace DISK = new FreeSpace() {
         @Override
         public long freeBytes(Path path) throws IOException {
             return StoreDirectory.freeBytes(path);
@@ -53,36 +53,36 @@ public final class StoreOpening {
         return open(path, attempt, DISK);
     }
 
-    static <T> T open(Path path, Supplier<T> attempt, Room room) {
+    static <T> T open(Path path, Supplier<T> attempt, FreeSpace space) {
         while (true) {
             try {
                 return attempt.get();
             } catch (StoreUnusableException e) {
-                if (!lacksRoom(path, room, e)) {
+                if (!lacksRoom(path, space, e)) {
                     throw e;
                 }
-                await(path, room, e);
+                await(path, space, e);
             }
         }
     }
 
     /** Only what the system refused may be for lack of room; what was read and found wrong is not. */
-    private static boolean lacksRoom(Path path, Room room, StoreUnusableException failure) {
+    private static boolean lacksRoom(Path path, FreeSpace space, StoreUnusableException failure) {
         try {
             return failure.getCause() instanceof DiskFullException
-                    || failure.getCause() instanceof IOException && room.freeBytes(path) < ROOM_BYTES;
+                    || failure.getCause() instanceof IOException && space.freeBytes(path) < ROOM_BYTES;
         } catch (IOException e) {
             failure.addSuppressed(e);
             return false;
         }
     }
 
-    private static void await(Path path, Room room, StoreUnusableException failure) {
+    private static void await(Path path, FreeSpace space, StoreUnusableException failure) {
         // The starting thread is in Spring's hands, which would wait for it when the process is told to end.
         Thread ending = new Thread(Thread.currentThread()::interrupt, "end the wait for room");
         Runtime.getRuntime().addShutdownHook(ending);
         try {
-            awaitRoom(path, room, failure);
+            awaitRoom(path, space, failure);
         } catch (IOException e) {
             throw new StoreUnusableException("it cannot be seen how much room the disk of " + path + " has: " + e, e);
         } catch (InterruptedException e) {
@@ -104,12 +104,12 @@ public final class StoreOpening {
         }
     }
 
-    private static void awaitRoom(Path path, Room room, StoreUnusableException failure)
+    private static void awaitRoom(Path path, FreeSpace space, StoreUnusableException failure)
             throws IOException, InterruptedException {
         long saidNanos = System.nanoTime() - SAY_NANOS;
         long free;
         do {
-            free = room.freeBytes(path);
+            free = space.freeBytes(path);
             if (System.nanoTime() - saidNanos >= SAY_NANOS) {
                 saidNanos = System.nanoTime();
                 log.warn(
@@ -117,7 +117,7 @@ public final class StoreOpening {
                                 + " could not be now: {}",
                         path, free, ROOM_BYTES, reason(failure));
             }
-            room.pause();
+            space.pause();
         } while (free < ROOM_BYTES);
     }
 

@@ -20,7 +20,7 @@ class StoreOpeningTests {
     private static final long ENOUGH = StoreOpening.ROOM_BYTES;
 
     /** Tells what a test gives it, and does not wait. */
-    private static final class Disk implements StoreOpening.Room {
+    private static final class Disk implements StoreOpening.FreeSpace {
 
         private final Queue<Long> free;
         private int pauses;

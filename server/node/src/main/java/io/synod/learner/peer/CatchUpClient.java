@@ -14,6 +14,7 @@ import io.synod.protocol.LogId;
 import io.synod.runtime.EventLoop;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -88,12 +89,18 @@ public final class CatchUpClient {
         started.start();
     }
 
-    /** Asks the thread to end. */
+    /** Ends the thread, and waits a second for that, so that the thread writes no checkpoint after its node is closed. */
     public void stop() {
         running = false;
         Thread ending = thread;
+        thread = null;
         if (ending != null) {
             ending.interrupt();
+            try {
+                var _ = ending.join(Duration.ofSeconds(1));
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
@@ -117,7 +124,7 @@ public final class CatchUpClient {
             catchUpWithPeers();
             failureTold = false;
         } catch (RuntimeException e) {
-            if (!failureTold) {
+            if (running && !failureTold) {
                 failureTold = true;
                 log.warn("The log is not taken from other learners for now; that is tried again", e);
             }

@@ -47,6 +47,7 @@ import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
+import io.synod.protocol.RoleType;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.membership.Continuation;
 import io.synod.udp.DatagramSizes;
@@ -98,8 +99,7 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
             throw ROLE.refuse(null, "a node must name its role: replica, proposer, acceptor, learner or client");
         }
         for (Property<?> property : PaxosProperties.all()) {
-            // A cluster need not have a client-service, so its properties stop no other node.
-            if (role == NodeType.CLIENT || !property.name().startsWith("paxos.client.")) {
+            if (concerns(property, role)) {
                 var _ = properties.find(property);
             }
         }
@@ -121,6 +121,17 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
                 datagramBytesMax == null ? DatagramSizes.of(bind.getAddress()) : datagramBytesMax, keys);
         description.checkTogether();
         return description;
+    }
+
+    /** A role's own property stops no other node, since the node of that role may read another value. */
+    private static boolean concerns(Property<?> property, NodeType role) {
+        return switch (property.name().split("\\.")[1]) {
+            case "acceptor" -> role.hosts(RoleType.ACCEPTOR);
+            case "proposer" -> role.hosts(RoleType.PROPOSER);
+            case "learner" -> role.hosts(RoleType.LEARNER);
+            case "client" -> role == NodeType.CLIENT;
+            default -> true;
+        };
     }
 
     /** The number that stands for the cluster in every datagram. */

@@ -52,10 +52,10 @@ class PackagesTests {
                 .hasMessageContaining("Cycle detected");
     }
 
-    /** {@code config <- {observability, http} <- node}, on top of what is in common. */
+    /** {@code config <- {observability, http} <- service}, on top of what is in common. */
     @ParameterizedTest
-    @CsvSource({"io.synod.config.., io.synod.observability..", "io.synod.observability.., io.synod.node..",
-            "io.synod.config.., io.synod.http..", "io.synod.http.., io.synod.node.."})
+    @CsvSource({"io.synod.config.., io.synod.observability..", "io.synod.observability.., io.synod.service..",
+            "io.synod.config.., io.synod.http..", "io.synod.http.., io.synod.service.."})
     void arrowsOfWhatServicesShareGoOneWay(String below, String above) {
         noClasses().that().resideInAPackage(below).should().dependOnClassesThat().resideInAPackage(above)
                 .check(classes(ROOT.resolve("server/spring")));
