@@ -62,7 +62,7 @@ final class DatagramTarget implements LoadTarget {
                 ClientProcess process = ClientProcess.start(
                         cluster,
                         random -> role[0] = new ClosedLoopLoad(new Client(settings, random), statistics,
-                                load.outstanding(), options.values(), (_, session) -> subscription.opened(session)),
+                                load.outstanding(), options.values(), subscription::opened),
                         _ -> {})) {
             subscription.attach(role[0], process.loop());
             Supplier<ClientState> asking = () -> ask(process, role[0]);

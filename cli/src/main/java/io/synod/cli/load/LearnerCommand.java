@@ -91,7 +91,7 @@ public final class LearnerCommand implements Callable<Integer> {
         StringBuilder lines = new StringBuilder();
         ServiceCalls calls = cluster.calls(file);
         try (OnSignal _ = OnSignal.end(end::countDown);
-                ReaderThread _ = new ReaderThread(address, calls, from, received);
+                ReaderThread _ = new ReaderThread(address, calls, from, null, received);
                 TrimEvery trims = new TrimEvery(trimEvery, address, calls, spec.commandLine().getErr())) {
             print(trims, lines);
             CommandFailure failure = received.failure;

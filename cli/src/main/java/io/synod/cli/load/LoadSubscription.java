@@ -6,20 +6,19 @@ import io.synod.protocol.SessionId;
 import io.synod.runtime.EventLoop;
 import io.synod.udp.PeerAddress;
 import java.nio.ByteBuffer;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a load which of its stamped values a learner has delivered. Values of other sessions are passed over. */
+/** Tells a load which of its stamped values a learner has delivered. The learner sends only the values of the load's sessions. */
 final class LoadSubscription implements ReaderThread.Sink, AutoCloseable {
 
     private final @Nullable PeerAddress learner;
     private final ServiceCalls calls;
     private final LoadStatistics statistics;
     private final Consumer<CommandFailure> failures;
-    private final Set<SessionId> sessions = ConcurrentHashMap.newKeySet();
-    private volatile @Nullable ReaderThread reader;
+    private final Map<Integer, ReaderThread> readersByLane = new ConcurrentHashMap<>();
     private volatile @Nullable ClosedLoopLoad load;
     private volatile @Nullable EventLoop loop;
 
@@ -44,21 +43,22 @@ final class LoadSubscription implements ReaderThread.Sink, AutoCloseable {
         loop = in;
     }
 
-    /** Adds a session of the load, on the loop's thread. All values of the load follow the instance of its first session. */
-    void opened(SessionId session) {
+    /** Reads the values of the session that a lane has opened, in place of the lane's former one. The loop's thread calls it. */
+    void opened(int lane, SessionId session) {
         if (learner == null) {
             return;
         }
-        sessions.add(session);
-        if (reader == null) {
-            reader = new ReaderThread(learner, calls, String.valueOf(session.instance()), this);
+        ReaderThread former =
+                readersByLane.put(lane, new ReaderThread(learner, calls, String.valueOf(session.instance()), session, this));
+        if (former != null) {
+            former.close();
         }
     }
 
     @Override
     public void onValue(SessionId session, long instance, ByteBuffer value) {
         ClosedLoopLoad target = load;
-        if (target == null || !sessions.contains(session)) {
+        if (target == null ) {
             return;
         }
         LoadValues.Stamp stamp = LoadValues.Stamp.read(value);
@@ -83,9 +83,6 @@ final class LoadSubscription implements ReaderThread.Sink, AutoCloseable {
 
     @Override
     public void close() {
-        ReaderThread open = reader;
-        if (open != null) {
-            open.close();
-        }
+        readersByLane.values().forEach(ReaderThread::close);
     }
 }

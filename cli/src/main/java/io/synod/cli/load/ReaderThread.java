@@ -9,6 +9,7 @@ import io.synod.internal.read.Learners;
 import io.synod.internal.read.LogFeed;
 import io.synod.protocol.SessionId;
 import io.synod.udp.PeerAddress;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -54,11 +55,15 @@ public final class ReaderThread implements AutoCloseable {
      * @param learner where the learner answers over HTTP
      * @param calls how the learner is called
      * @param from {@code earliest}, {@code latest}, an instance, or an instance and an index as {@code 42:7}
+     * @param only the one session whose values the learner is to send; null for all
      */
-    public ReaderThread(PeerAddress learner, ServiceCalls calls, String from, Sink sink) {
+    public ReaderThread(PeerAddress learner, ServiceCalls calls, String from, @Nullable SessionId only, Sink sink) {
         this.learner = learner;
         this.sink = sink;
         this.feed = LogFeed.at(new Learners(calls, List.of(learner)), null, from);
+        if (only != null) {
+            feed.filter(only);
+        }
         this.thread = Thread.ofVirtual().name("reader of " + learner).start(this::run);
     }
 
@@ -115,6 +120,14 @@ public final class ReaderThread implements AutoCloseable {
             if (hasValues) {
                 hasValues = false;
                 sink.onBatch();
+            }
+        }
+
+        /** The token's file may be missing for a moment while it is replaced. */
+        @Override
+        public void tokenUnreadable(IOException why) {
+            if (!wasAnswered) {
+                LogFeed.Consumer.super.tokenUnreadable(why);
             }
         }
 

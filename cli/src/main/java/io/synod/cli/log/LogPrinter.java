@@ -27,6 +27,7 @@ final class LogPrinter implements LogFeed.Consumer {
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
     private static final int BUSY = 429;
+    private static final String PAUSED = "delivers nothing for now: ";
     /** A learner that restarts may break a connection or two. After so many in a row, something else is wrong. */
     private static final int BREAKS_MAX = 5;
 
@@ -73,6 +74,7 @@ final class LogPrinter implements LogFeed.Consumer {
                 if (feed.read(WAIT_NANOS, this)) {
                     answered = true;
                     breaks = 0;
+                    told = told.startsWith(PAUSED) ? told : "";
                     lines.flush();
                 }
             }
@@ -130,6 +132,15 @@ final class LogPrinter implements LogFeed.Consumer {
         tell("cannot be read; trying again: " + why.reason());
     }
 
+    /** The token's file may be missing for a moment while it is replaced. */
+    @Override
+    public void tokenUnreadable(IOException why) {
+        if (!options.follow || !answered) {
+            LogFeed.Consumer.super.tokenUnreadable(why);
+        }
+        tell("cannot be asked without the token; trying again: " + why.getMessage());
+    }
+
     /** Throws if reading cannot go on, and tells the user if it can go on later. Returns false if the learner knows of no hindrance. */
     private boolean askWhyNothingComes() {
         Rest.Answer answer;
@@ -161,12 +172,14 @@ final class LogPrinter implements LogFeed.Consumer {
         }
         boolean paused = page.path("paused").isString() && page.path("values").isEmpty();
         if (paused) {
-            tell("delivers nothing for now: " + page.path("paused").asString());
+            tell(PAUSED + page.path("paused").asString());
+        } else if (told.startsWith(PAUSED)) {
+            told = "";
         }
         return paused;
     }
 
-    /** Says something about the learner, unless the same was said since the last value. */
+    /** Says something about the learner, unless the same was said last and has held since. */
     private void tell(String news) {
         if (!news.equals(told)) {
             told = news;

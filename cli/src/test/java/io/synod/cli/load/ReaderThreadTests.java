@@ -16,8 +16,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -26,9 +29,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,8 +48,11 @@ class ReaderThreadTests {
     private final List<Socket> connections = new ArrayList<>();
 
     private ReaderThread reader(ServerSocket learner) {
-        return new ReaderThread(PeerAddress.parse("127.0.0.1:" + learner.getLocalPort()), ServiceCalls.plain(),
-                "earliest",
+        return reader(learner, ServiceCalls.plain(), null);
+    }
+
+    private ReaderThread reader(ServerSocket learner, ServiceCalls calls, @Nullable SessionId only) {
+        return new ReaderThread(PeerAddress.parse("127.0.0.1:" + learner.getLocalPort()), calls, "earliest", only,
                 new ReaderThread.Sink() {
                     @Override
                     public void onValue(SessionId session, long instance, ByteBuffer value) {
@@ -137,7 +145,7 @@ class ReaderThreadTests {
     void aCloseAfterWhichNothingCanFollowEndsTheReading(int code, String failure) throws Exception {
         try (ServerSocket learner = learner(); ReaderThread _ = reader(learner)) {
             serve(learner, 7);
-            connections.getLast().getOutputStream().write(new byte[] {(byte) 0x88, 2, (byte) (code >> 8), (byte) code});
+            close(code);
             assertThat(values.poll(20, TimeUnit.SECONDS)).isEqualTo("7 v");
             assertThat(values.poll(20, TimeUnit.SECONDS)).startsWith(failure);
         }
@@ -170,6 +178,49 @@ class ReaderThreadTests {
     void closeConnections() throws IOException {
         for (Socket connection : connections) {
             connection.close();
+        }
+    }
+
+    private void close(int code) throws IOException {
+        connections.getLast().getOutputStream().write(new byte[] {(byte) 0x88, 2, (byte) (code >> 8), (byte) code});
+    }
+
+    @Test
+    void theLearnerIsAskedOnlyForTheSessionThatIsWanted() throws Exception {
+        try (ServerSocket learner = learner();
+                ReaderThread _ = reader(learner, ServiceCalls.plain(), new SessionId(5, 2))) {
+            assertThat(serve(learner, 7)).contains("&client=5%2F2");
+        }
+    }
+
+    @Test
+    void aConnectionThatWasClosedIsMadeAgainOnlyAfterAPause() throws Exception {
+        try (ServerSocket learner = learner(); ReaderThread _ = reader(learner)) {
+            serve(learner, 7);
+            long began = System.nanoTime();
+            for (int instance = 8; instance < 58; instance++) {
+                close(4_500);
+                serve(learner, instance);
+            }
+
+            assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofMillis(50 * 10));
+        }
+    }
+
+    @Test
+    void aTokenThatIsBeingReplacedIsReadAgainAtTheNextTry(@TempDir Path directory) throws Exception {
+        Path token = Files.writeString(directory.resolve("token"), "old");
+        try (ServerSocket learner = learner(); ReaderThread _ = reader(learner, ServiceCalls.of(token, null), null)) {
+            serve(learner, 7);
+            assertThat(values.poll(20, TimeUnit.SECONDS)).isEqualTo("7 v");
+            Files.delete(token);
+            close(1_001);
+            assertThat(values.poll(500, TimeUnit.MILLISECONDS)).as("the end of the reading").isNull();
+
+            Files.writeString(token, "new");
+            serve(learner, 8);
+
+            assertThat(values.poll(20, TimeUnit.SECONDS)).isEqualTo("8 v");
         }
     }
 }

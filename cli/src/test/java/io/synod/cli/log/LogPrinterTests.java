@@ -165,4 +165,22 @@ class LogPrinterTests {
         learner.close();
         assertFails("1", true, ExitStatus.UNREACHABLE, name);
     }
+
+    @Test
+    void aPositionWithinAnInstanceThatIsNotDeliveredYetOutlivesConnections() throws Exception {
+        learner.sends(END).answers(200, EMPTY_PAGE).sends(END).answers(200, EMPTY_PAGE).sends(frame(LOG, 7, 9, "next"));
+
+        assertThat(tail("6:7", true, 1, ValueFormat.TEXT)).isEqualTo("7:0\tnext\n");
+        assertThat(learner.requests()).hasSize(5).allMatch(request -> request.contains("from=6%3A7"));
+    }
+
+    @Test
+    void itSaysEachPauseOfAnIdleLearner() throws Exception {
+        String paused = pageWith("paused", "its disk is full");
+        learner.sends(END).answers(200, paused).sends(END).answers(200, EMPTY_PAGE).sends(END).answers(200, paused)
+                .sends(frame(LOG, 6, 4, "more"));
+
+        assertThat(tail("1", true, 1, ValueFormat.TEXT)).isEqualTo("6:0\tmore\n");
+        assertThat(err.toString().lines()).hasSize(2);
+    }
 }

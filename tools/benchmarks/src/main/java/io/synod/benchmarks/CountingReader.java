@@ -37,7 +37,7 @@ final class CountingReader implements AutoCloseable {
 
     /** Subscribes to the binary frames of a learner at host:port. */
     private CountingReader(ServiceCalls calls, String learner) {
-        disconnect = new ReaderThread(PeerAddress.parse(learner), calls, "latest", new BinarySink())::close;
+        disconnect = new ReaderThread(PeerAddress.parse(learner), calls, "latest", null, new BinarySink())::close;
     }
 
     /** Subscribes to JSON frames. */

@@ -46,11 +46,17 @@ public final class LogFeed implements AutoCloseable {
 
         /** Says that a learner gives nothing more, before the feed tries the next learner. What this method throws ends the read. */
         default void disconnected(Disconnection why) {}
+
+        /** Says that the token's file cannot be read. The read ends with what this method throws; otherwise the feed tries again. */
+        default void tokenUnreadable(IOException why) {
+            throw new Failure("the token cannot be read: " + why.getMessage(), why);
+        }
     }
 
     private final Learners learners;
     private final String start;
     private final @Nullable LocalLog local;
+    private @Nullable SessionId onlySession;
     private LogId log;
     /** The feed reads on at this instance and index. The instance is 0 until something was read. */
     private long instance;
@@ -93,6 +99,11 @@ public final class LogFeed implements AutoCloseable {
      */
     public static LogFeed at(Learners learners, @Nullable LocalLog local, String from) {
         return new LogFeed(learners, local, LogId.UNKNOWN, from);
+    }
+
+    /** Has learners send only the values of one session. Call it before the first read, on a feed without a local log. */
+    public void filter(SessionId session) {
+        onlySession = session;
     }
 
     /** Returns where the feed reads on, as learners understand it. */
@@ -143,6 +154,7 @@ public final class LogFeed implements AutoCloseable {
         if (next instanceof Disconnection end) {
             disconnect();
             ended(end, consumer);
+            pause(nanos);
         }
         return false;
     }
@@ -225,7 +237,8 @@ public final class LogFeed implements AutoCloseable {
 
     private @Nullable LearnerConnection connect(long nanos, Consumer consumer) throws InterruptedException {
         String query = "progress=true&from=" + URLEncoder.encode(from(), StandardCharsets.UTF_8)
-                + (log.isKnown() ? "&log=" + log : "");
+                + (log.isKnown() ? "&log=" + log : "")
+                + (onlySession == null ? "" : "&client=" + URLEncoder.encode(onlySession.toString(), StandardCharsets.UTF_8));
         try {
             LearnerConnection made = LearnerConnection.open(learners.calls(), learners.address(learner), query);
             connection = made;
@@ -235,11 +248,18 @@ public final class LogFeed implements AutoCloseable {
             return made;
         } catch (LearnerConnection.NotOpenedException e) {
             ended(e.end(), consumer);
-            TimeUnit.MILLISECONDS.sleep(Math.min(retryMillis, TimeUnit.NANOSECONDS.toMillis(nanos)));
-            retryMillis = Math.min(RETRY_MILLIS_MAX, 2 * retryMillis);
-            return null;
         } catch (IOException e) {
-            throw new Failure("the token cannot be read: " + e.getMessage(), e);
+            consumer.tokenUnreadable(e);
+        }
+        pause(nanos);
+        return null;
+    }
+
+    /** Waits before the next connection, and longer after each connection that brought nothing. */
+    private void pause(long nanosMax) throws InterruptedException {
+        if (!closed) {
+            TimeUnit.MILLISECONDS.sleep(Math.min(retryMillis, TimeUnit.NANOSECONDS.toMillis(nanosMax)));
+            retryMillis = Math.min(RETRY_MILLIS_MAX, 2 * retryMillis);
         }
     }
 
@@ -275,12 +295,15 @@ public final class LogFeed implements AutoCloseable {
         LogId named = new LogId(frame.getLong());
         log = named.isKnown() ? named : log;
         while (frame.hasRemaining()) {
-            instance = frame.getLong();
-            index = frame.getInt();
+            long runInstance = frame.getLong();
+            int runIndex = frame.getInt();
             long sessionInstance = frame.getLong();
             int sessionOrdinal = frame.getInt();
             long number = frame.getLong();
             int count = frame.getInt();
+            // A mark of progress names only an instance. Values of that instance that were to be skipped stay skipped.
+            index = count == 0 ? Math.max(runIndex, skippedOf(runInstance)) : runIndex;
+            instance = runInstance;
             if (count == 0) {
                 consumer.complete(instance);
             } else {
@@ -295,6 +318,18 @@ public final class LogFeed implements AutoCloseable {
             }
         }
         return true;
+    }
+
+    /** Returns how many values of an instance lie before the position at which the feed reads on. */
+    private int skippedOf(long marked) {
+        if (instance != 0) {
+            return instance == marked ? index : 0;
+        }
+        int colon = start.indexOf(':');
+        // A learner has accepted the start, so its parts are numbers.
+        return colon >= 0 && Long.parseLong(start.substring(0, colon)) == marked
+                ? Integer.parseInt(start.substring(colon + 1))
+                : 0;
     }
 
     private void disconnect() {
