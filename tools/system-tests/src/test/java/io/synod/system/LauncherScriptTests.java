@@ -180,10 +180,11 @@ class LauncherScriptTests {
         ok("'my synod/synod' stop");
         assertThat(notes("java").lines().toList().getLast())
                 .endsWith(earlier + " io.synod.client.cli.SynodCommand stop");
-        assertThat(run("'my synod/synod' simulate").err()).contains("the programs are not built");
+        assertThat(run("SYNOD_BUILD=skip 'my synod/synod' simulate").err()).contains("the programs are not built");
         assertThat(notes("maven")).isEmpty();
 
-        ok("'my synod/synod' up");
+        ok("'my synod/synod' run acceptor-0");
+        assertThat(notes("maven").lines()).hasSize(1);
         ok("'my synod/synod' stop");
         assertThat(notes("java").lines().toList().getLast()).endsWith("synod-cli.jar io.synod.cli.SynodCommand stop");
     }
