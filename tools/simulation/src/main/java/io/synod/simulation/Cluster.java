@@ -25,8 +25,8 @@ import io.synod.runtime.IncompatibleNodeException;
 import io.synod.runtime.NodeSettings;
 import io.synod.simulation.check.Checks;
 import io.synod.simulation.check.ClusterChecker;
-import io.synod.simulation.check.Failure;
 import io.synod.simulation.check.FollowedLog;
+import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.ClusterOptions;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.random.SeededRandom;
@@ -589,11 +589,11 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     @Override
     public void roundEnded(Host host) {
         Throwable failure = host.node().failure();
-        if (failure instanceof Failure found) {
+        if (failure instanceof RunFailure found) {
             throw found;
         }
         if (failure != null && !(failure instanceof IncompatibleNodeException && mistakes.excuses(host))) {
-            throw Failure.crash(host.toString(), failure);
+            throw RunFailure.crash(host.toString(), failure);
         }
         bounds.roundEnded(host);
     }

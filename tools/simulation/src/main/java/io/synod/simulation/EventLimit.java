@@ -1,6 +1,6 @@
 package io.synod.simulation;
 
-import io.synod.simulation.check.Failure;
+import io.synod.simulation.check.RunFailure;
 
 /**
  * Ends a run whose nodes answer each other without end. How many events are normal follows from how long users submit, so
@@ -22,12 +22,12 @@ final class EventLimit {
      * Checks how many events have happened so far.
      *
      * @param nowNanos the simulated time since the start of the run
-     * @throws Failure if there are more than such a cluster can need
+     * @throws RunFailure if there are more than such a cluster can need
      */
     void check(long nowNanos, long events) {
         long max = EVENTS_A_MINUTE_MAX * (1 + Math.min(nowNanos, loadNanos) / MINUTE_NANOS);
         if (events > max) {
-            throw Failure.liveness("more than %d events in %d s: the cluster never stops sending", max,
+            throw RunFailure.liveness("more than %d events in %d s: the cluster never stops sending", max,
                     nowNanos / 1_000_000_000L);
         }
     }

@@ -8,7 +8,7 @@ import io.synod.protocol.Ids;
 import io.synod.protocol.membership.Member;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.simulation.check.ClusterChecker;
-import io.synod.simulation.check.Failure;
+import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.ClusterOptions;
 import java.util.Arrays;
 import java.util.List;
@@ -223,7 +223,7 @@ final class LivenessCheck {
                 boolean isRemoved = view.removed() != null && !acceptorStores.isIntact(view.id(),
                         checker.log().decided().members().newestStart());
                 if ((votes != checker.isFormed(view.id()) && !(isRemoved && !votes)) || view.reason().isBlank()) {
-                    throw Failure.safety("S10", "acceptor %d is %s: %s", view.id(), view.status(), view.reason());
+                    throw RunFailure.safety("S10", "acceptor %d is %s: %s", view.id(), view.status(), view.reason());
                 }
             }
         }

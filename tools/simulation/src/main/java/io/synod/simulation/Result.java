@@ -1,6 +1,6 @@
 package io.synod.simulation;
 
-import io.synod.simulation.check.Failure;
+import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.world.FaultCounters;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Result(
         Options options,
-        @Nullable Failure failure,
+        @Nullable RunFailure failure,
         boolean progressDemanded,
         long simulatedNanos,
         long events,

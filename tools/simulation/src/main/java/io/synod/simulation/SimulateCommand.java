@@ -1,6 +1,6 @@
 package io.synod.simulation;
 
-import io.synod.simulation.check.Failure;
+import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
 import java.io.PrintWriter;
@@ -136,14 +136,14 @@ public final class SimulateCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         int status = CommandLine.ExitCode.OK;
         for (Result failed : totals.failures()) {
-            Failure failure = failed.failure();
+            RunFailure failure = failed.failure();
             if (failure == null) {
                 continue;
             }
             out.println();
             out.println("seed " + failed.options().seed() + " failed: "
                     + failure.kind().name().toLowerCase(Locale.ROOT) + ": " + failure.getMessage());
-            if (failure.kind() == Failure.Kind.CRASH && failure.getCause() != null) {
+            if (failure.kind() == RunFailure.Kind.CRASH && failure.getCause() != null) {
                 failure.getCause().printStackTrace(out);
             }
             out.println("replay with: ./synod simulate --seed " + failed.options().seed()

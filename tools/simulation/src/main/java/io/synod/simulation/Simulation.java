@@ -2,7 +2,7 @@ package io.synod.simulation;
 
 import io.synod.protocol.Mixing;
 import io.synod.simulation.check.Checks;
-import io.synod.simulation.check.Failure;
+import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.EventQueue;
@@ -58,7 +58,7 @@ public final class Simulation {
     }
 
     private Result run() {
-        @Nullable Failure failure = null;
+        @Nullable RunFailure failure = null;
         try {
             cluster.start();
             pass(options.faultyNanos());
@@ -70,11 +70,11 @@ public final class Simulation {
             cluster.submit(1);
             await("the probes' outcomes, one leader, and level learners", cluster.liveness()::obstacle);
             cluster.liveness().checkEnd();
-        } catch (Failure found) {
+        } catch (RunFailure found) {
             failure = found;
             trace.record(String.valueOf(found.getMessage()));
         } catch (RuntimeException bug) {
-            failure = Failure.crash("the simulation", bug);
+            failure = RunFailure.crash("the simulation", bug);
             trace.record(String.valueOf(failure.getMessage()));
         }
         return new Result(
@@ -105,7 +105,7 @@ public final class Simulation {
         while (last != null) {
             if (events.nowNanos() >= untilNanos) {
                 if (cluster.liveness().isProgressDemanded()) {
-                    throw Failure.liveness("waited %d s for %s: %s", PATIENCE_NANOS / SECOND, what, last);
+                    throw RunFailure.liveness("waited %d s for %s: %s", PATIENCE_NANOS / SECOND, what, last);
                 }
                 return;
             }

@@ -4,7 +4,7 @@ import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.message.Message;
 import io.synod.simulation.check.ClusterChecker;
-import io.synod.simulation.check.Failure;
+import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.world.Host;
 import io.synod.simulation.world.Packet;
 import io.synod.simulation.world.Trace;
@@ -52,7 +52,7 @@ final class TrafficCheck {
             trace.print(() -> host + " gives nothing of a datagram from host " + packet.source() + " to its roles");
         }
         if (actedOn && (!packet.isGenuine() || packet.wasActedOnIn(host.starts()))) {
-            throw Failure.safety("S11", "%s acts on a datagram that %s", host,
+            throw RunFailure.safety("S11", "%s acts on a datagram that %s", host,
                     packet.isGenuine() ? "it acted on before" : "no node sent");
         }
         if (actedOn) {

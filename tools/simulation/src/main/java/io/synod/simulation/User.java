@@ -6,7 +6,7 @@ import io.synod.client.ClientOutput;
 import io.synod.client.RefusalReason;
 import io.synod.client.ValueKey;
 import io.synod.protocol.Bytes;
-import io.synod.simulation.check.Failure;
+import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.check.SubmittedValues;
 import io.synod.simulation.check.SubmittedValues.Position;
 import io.synod.simulation.check.SubmittedValues.Submission;
@@ -218,14 +218,14 @@ final class User {
     private Submission take(int lane, long serial) {
         Submission submission = open.get(lane).remove(serial);
         if (submission == null) {
-            throw Failure.safety("S9", "user %d is given an outcome of serial %d of lane %d, which is not open", index,
+            throw RunFailure.safety("S9", "user %d is given an outcome of serial %d of lane %d, which is not open", index,
                     serial,
                     lane);
         }
         if (submission.key() == null) {
             for (Map.Entry<Long, Submission> before : open.get(lane).headMap(serial).entrySet()) {
                 if (before.getValue().key() == null) {
-                    throw Failure.safety("S9", "user %d is given an outcome of serial %d before %d of lane %d", index,
+                    throw RunFailure.safety("S9", "user %d is given an outcome of serial %d before %d of lane %d", index,
                             serial,
                             before.getKey(), lane);
                 }

@@ -11,7 +11,7 @@ import io.synod.protocol.seal.DatagramCipher;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.SealKey;
 import io.synod.protocol.seal.SenderKeys;
-import io.synod.simulation.check.Failure;
+import io.synod.simulation.check.RunFailure;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -89,7 +89,7 @@ final class WireTap {
 
     private static void requireAccepted(@Nullable RejectReason reason, NodeId from) {
         if (reason != null) {
-            throw Failure.safety("S11", "%s sends a datagram that no node accepts: %s", from, reason);
+            throw RunFailure.safety("S11", "%s sends a datagram that no node accepts: %s", from, reason);
         }
     }
 }

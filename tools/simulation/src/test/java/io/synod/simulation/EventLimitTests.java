@@ -3,7 +3,7 @@ package io.synod.simulation;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.synod.simulation.check.Failure;
+import io.synod.simulation.check.RunFailure;
 import org.junit.jupiter.api.Test;
 
 class EventLimitTests {
@@ -28,14 +28,14 @@ class EventLimitTests {
         for (EventLimit run : new EventLimit[] {shortRun, longRun}) {
             assertThatCode(() -> run.check(SECOND, 20_000_000)).doesNotThrowAnyException();
             assertThatThrownBy(() -> run.check(SECOND, 20_000_001))
-                    .isInstanceOf(Failure.class)
+                    .isInstanceOf(RunFailure.class)
                     .hasMessage("L1: more than 20000000 events in 1 s: the cluster never stops sending");
         }
     }
 
     @Test
     void waitingForProgressAllowsNoMoreEvents() {
-        assertThatThrownBy(() -> shortRun.check(1_000 * SECOND, 20_000_001)).isInstanceOf(Failure.class);
-        assertThatThrownBy(() -> longRun.check(1_000 * SECOND, 100_000_001)).isInstanceOf(Failure.class);
+        assertThatThrownBy(() -> shortRun.check(1_000 * SECOND, 20_000_001)).isInstanceOf(RunFailure.class);
+        assertThatThrownBy(() -> longRun.check(1_000 * SECOND, 100_000_001)).isInstanceOf(RunFailure.class);
     }
 }

@@ -11,7 +11,7 @@ import io.synod.learner.LearnerView;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.membership.MembershipChange;
 import io.synod.protocol.message.AcceptorBeacon;
-import io.synod.simulation.check.Failure;
+import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.world.Host;
 import java.util.List;
 import java.util.Objects;
@@ -151,7 +151,7 @@ class MeetingOperationsTests {
         run.run(10 * SECOND);
         assertThat(run.ask(change(NONE, List.of("learner-1")), 1)).startsWith("2 learners must stay");
         assertThatThrownBy(() -> changeWithALearnerDown(2, AcceptorMutants.goesBelowTheSmallerQuorumAfterAChange()))
-                .isInstanceOf(Failure.class).hasMessageStartingWith("S9");
+                .isInstanceOf(RunFailure.class).hasMessageStartingWith("S9");
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.acceptor.AcceptorMutants;
 import io.synod.learner.LearnerMutants;
 import io.synod.proposer.ProposerMutants;
-import io.synod.simulation.check.Failure;
+import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
 import java.util.stream.Stream;
@@ -55,7 +55,7 @@ class MembersTests {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
     void aMutantIsCaught(String name, Roles mutant) {
-        Failure caught = null;
+        RunFailure caught = null;
         for (long seed = 1; caught == null && seed <= MUTANT_SEEDS_MAX; seed++) {
             caught = Simulation.run(Options.draw(seed, Mix.MEMBERS), mutant, null, false).failure();
             if (caught != null) {

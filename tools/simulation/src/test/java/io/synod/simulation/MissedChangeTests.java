@@ -10,7 +10,7 @@ import io.synod.proposer.ProposerMutants;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.RoleType;
 import io.synod.runtime.NodeMutants;
-import io.synod.simulation.check.Failure;
+import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.world.Host;
 import java.util.List;
 import java.util.function.Consumer;
@@ -62,7 +62,7 @@ class MissedChangeTests {
     @MethodSource("scenarios")
     void aMutantIsCaught(String name, Consumer<Missed> scenario, String rule, Roles mutant) {
         Missed missed = new Missed(mutant);
-        assertThatThrownBy(() -> scenario.accept(missed)).isInstanceOf(Failure.class).hasMessageStartingWith(rule);
+        assertThatThrownBy(() -> scenario.accept(missed)).isInstanceOf(RunFailure.class).hasMessageStartingWith(rule);
     }
 
     @Test

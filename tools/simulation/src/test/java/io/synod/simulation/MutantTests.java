@@ -7,7 +7,7 @@ import io.synod.client.ClientMutants;
 import io.synod.learner.LearnerMutants;
 import io.synod.proposer.ProposerMutants;
 import io.synod.runtime.NodeMutants;
-import io.synod.simulation.check.Failure;
+import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
 import java.util.stream.Stream;
@@ -83,7 +83,7 @@ class MutantTests {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
     void aMutantIsCaughtWithinTheStatedNumberOfSeeds(String name, Mix mix, int seedsMax, Roles mutant) {
-        Failure caught = null;
+        RunFailure caught = null;
         long seed = 0;
         while (caught == null && seed < seedsMax) {
             seed++;

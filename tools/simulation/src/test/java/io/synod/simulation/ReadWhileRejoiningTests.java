@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.acceptor.AcceptorMutants;
 import io.synod.protocol.ClusterLayout;
-import io.synod.simulation.check.Failure;
+import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.world.Host;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class ReadWhileRejoiningTests {
     @Test
     void anAcceptorThatAnswersWhileItRejoinsIsCaught() {
         assertThatThrownBy(() -> readWhileAnAcceptorRejoins(AcceptorMutants.answersReadsWhileItRejoins()))
-                .isInstanceOf(Failure.class).hasMessageStartingWith("M11");
+                .isInstanceOf(RunFailure.class).hasMessageStartingWith("M11");
     }
 
     private static DirectedRun readWhileAnAcceptorRejoins(Roles roles) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.proposer.ProposerMutants;
 import io.synod.protocol.ClusterLayout;
-import io.synod.simulation.check.Failure;
+import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.world.Host;
 import java.util.List;
@@ -37,7 +37,7 @@ class ReplacedStoreTests {
     @Test
     void aLeaderThatCountsAnyStoreOfAMembersIdIsCaught() {
         assertThatThrownBy(() -> leaderDiesBeforeTheNewMembersTakeOver(ProposerMutants.countsAnyStoreOfAMembersId()))
-                .isInstanceOf(Failure.class).hasMessageContaining("S4");
+                .isInstanceOf(RunFailure.class).hasMessageContaining("S4");
     }
 
     private static DirectedRun leaderDiesBeforeTheNewMembersTakeOver(Roles roles) {

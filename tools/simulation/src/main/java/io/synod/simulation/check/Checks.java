@@ -15,7 +15,7 @@ public final class Checks {
     public void that(boolean holds, String rule, String message, @Nullable Object... arguments) {
         made++;
         if (!holds) {
-            throw Failure.safety(rule, message, arguments);
+            throw RunFailure.safety(rule, message, arguments);
         }
     }
 

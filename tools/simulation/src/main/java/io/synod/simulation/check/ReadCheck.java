@@ -70,7 +70,7 @@ public final class ReadCheck {
         Quorums quorums = memberships.newest().quorums();
         long reached = answers.values().stream().filter(highest -> highest <= delivered).count();
         if (reached > quorums.acceptors() - quorums.phase2()) {
-            throw Failure.liveness("M11: %s has delivered up to %d and lets reads wait, though acceptors named %s",
+            throw RunFailure.liveness("M11: %s has delivered up to %d and lets reads wait, though acceptors named %s",
                     self,
                     delivered, answers);
         }

@@ -174,7 +174,7 @@ public final class TrimCheck {
         int needed = nearlyFull ? limits.min()
                 : Math.max(limits.min(), point <= lastOfFormer ? Math.min(quorum, heard) : quorum);
         if (durable < Math.max(1, Math.min(needed, waitedFor))) {
-            throw Failure.safety("S9",
+            throw RunFailure.safety("S9",
                     "%s trims to %d, which is durable at %d of the %d learners that it waits for; %d are needed (it is %s full)",
                     self, point, durable, waitedFor, needed, nearlyFull ? "nearly" : "not nearly");
         }

@@ -3,7 +3,7 @@ package io.synod.simulation.check;
 import org.jspecify.annotations.Nullable;
 
 /** Something that a run found to be wrong. */
-public final class Failure extends RuntimeException {
+public final class RunFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
@@ -19,26 +19,26 @@ public final class Failure extends RuntimeException {
 
     private final Kind kind;
 
-    private Failure(Kind kind, String message, Throwable cause) {
+    private RunFailure(Kind kind, String message, Throwable cause) {
         super(message, cause);
         this.kind = kind;
     }
 
-    private Failure(Kind kind, String message) {
+    private RunFailure(Kind kind, String message) {
         super(message);
         this.kind = kind;
     }
 
-    public static Failure crash(String who, Throwable cause) {
-        return new Failure(Kind.CRASH, who + " failed: " + cause, cause);
+    public static RunFailure crash(String who, Throwable cause) {
+        return new RunFailure(Kind.CRASH, who + " failed: " + cause, cause);
     }
 
-    public static Failure safety(String rule, String message, @Nullable Object... arguments) {
-        return new Failure(Kind.SAFETY, rule + ": " + String.format(message, arguments));
+    public static RunFailure safety(String rule, String message, @Nullable Object... arguments) {
+        return new RunFailure(Kind.SAFETY, rule + ": " + String.format(message, arguments));
     }
 
-    public static Failure liveness(String message, @Nullable Object... arguments) {
-        return new Failure(Kind.LIVENESS, "L1: " + String.format(message, arguments));
+    public static RunFailure liveness(String message, @Nullable Object... arguments) {
+        return new RunFailure(Kind.LIVENESS, "L1: " + String.format(message, arguments));
     }
 
     public Kind kind() {
