@@ -49,7 +49,8 @@ final class LoadSubscription implements ReaderThread.Sink, AutoCloseable {
             return;
         }
         ReaderThread former =
-                readersByLane.put(lane, new ReaderThread(learner, calls, String.valueOf(session.instance()), session, this));
+                readersByLane.put(lane,
+                        new ReaderThread(learner, calls, String.valueOf(session.instance()), session, this));
         if (former != null) {
             former.close();
         }
@@ -58,7 +59,7 @@ final class LoadSubscription implements ReaderThread.Sink, AutoCloseable {
     @Override
     public void onValue(SessionId session, long instance, ByteBuffer value) {
         ClosedLoopLoad target = load;
-        if (target == null ) {
+        if (target == null) {
             return;
         }
         LoadValues.Stamp stamp = LoadValues.Stamp.read(value);

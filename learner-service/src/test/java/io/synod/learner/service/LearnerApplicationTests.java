@@ -302,6 +302,7 @@ class LearnerApplicationTests {
 
     @Test
     void aFileOfABackupWithoutAChecksumHasNoSuchMember(@Autowired JsonMapper mapper) {
-        assertThat(mapper.writeValueAsString(new Backups.BackupFile("a", 1, null))).isEqualTo("{\"path\":\"a\",\"bytes\":1}");
+        assertThat(mapper.writeValueAsString(new Backups.BackupFile("a", 1, null)))
+                .isEqualTo("{\"path\":\"a\",\"bytes\":1}");
     }
 }

@@ -54,7 +54,8 @@ final class CountingReader implements AutoCloseable {
 
     /** Subscribes to the values of a session that never submits. */
     static CountingReader idle(ServiceCalls calls, String learner) {
-        return new CountingReader(calls, URI.create("ws://" + learner + "/ws/values?from=latest&client=999999999999/0"));
+        return new CountingReader(calls,
+                URI.create("ws://" + learner + "/ws/values?from=latest&client=999999999999/0"));
     }
 
     long values() {

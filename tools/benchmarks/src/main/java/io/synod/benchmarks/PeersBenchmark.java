@@ -117,7 +117,8 @@ final class PeersBenchmark extends ClusterBenchmark {
 
     @Override
     protected void run(Testbed testbed) throws IOException, InterruptedException {
-        String[] columns = Stream.concat(Stream.of("Synod"), peers.stream().map(PeerSystem::title)).toArray(String[]::new);
+        String[] columns =
+                Stream.concat(Stream.of("Synod"), peers.stream().map(PeerSystem::title)).toArray(String[]::new);
         try (Results results = new Results("storage | bytes | " + (appends() ? "outstanding" : "callers"),
                 appends() ? "values/s" : "operations/s", columns)) {
             for (int turn = 0; turn < turns; turn++) {

@@ -218,14 +218,16 @@ final class User {
     private Submission take(int lane, long serial) {
         Submission submission = open.get(lane).remove(serial);
         if (submission == null) {
-            throw RunFailure.safety("S9", "user %d is given an outcome of serial %d of lane %d, which is not open", index,
+            throw RunFailure.safety("S9", "user %d is given an outcome of serial %d of lane %d, which is not open",
+                    index,
                     serial,
                     lane);
         }
         if (submission.key() == null) {
             for (Map.Entry<Long, Submission> before : open.get(lane).headMap(serial).entrySet()) {
                 if (before.getValue().key() == null) {
-                    throw RunFailure.safety("S9", "user %d is given an outcome of serial %d before %d of lane %d", index,
+                    throw RunFailure.safety("S9", "user %d is given an outcome of serial %d before %d of lane %d",
+                            index,
                             serial,
                             before.getKey(), lane);
                 }

@@ -28,8 +28,6 @@ class TrimIT {
     private static final int REFUSED = 3;
     private static final List<String> ACCEPTORS = List.of("acceptor-0", "acceptor-1", "acceptor-2");
 
-    
-
     /** These tests share a cluster. The first needs an empty log. */
     @Nested
     @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -238,7 +238,8 @@ public final class LogFeed implements AutoCloseable {
     private @Nullable LearnerConnection connect(long nanos, Consumer consumer) throws InterruptedException {
         String query = "progress=true&from=" + URLEncoder.encode(from(), StandardCharsets.UTF_8)
                 + (log.isKnown() ? "&log=" + log : "")
-                + (onlySession == null ? "" : "&client=" + URLEncoder.encode(onlySession.toString(), StandardCharsets.UTF_8));
+                + (onlySession == null ? ""
+                        : "&client=" + URLEncoder.encode(onlySession.toString(), StandardCharsets.UTF_8));
         try {
             LearnerConnection made = LearnerConnection.open(learners.calls(), learners.address(learner), query);
             connection = made;

@@ -155,7 +155,8 @@ class NodeDescriptionTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"learner, learner.subscribers-max=0", "proposer, proposer.queued-bytes-max=2GB", "client, client.window=0"})
+    @CsvSource({"learner, learner.subscribers-max=0", "proposer, proposer.queued-bytes-max=2GB",
+            "client, client.window=0"})
     void aRolesOwnPropertyStopsOnlyNodesOfThatRole(String role, String pair) {
         assertThat(describe("role=acceptor", pair).role()).isEqualTo(NodeType.ACCEPTOR);
         assertThatThrownBy(() -> describe("role=" + role, pair)).hasMessageStartingWith("paxos." + pair.split("=")[0]);
