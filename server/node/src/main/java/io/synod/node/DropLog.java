@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes to the log, at most once a minute each, how many datagrams were rejected for a reason, how many the system
- * dropped, and that a flood began. It reads the counters on a thread of its own: a flood costs the loop nothing more, and
- * the log a line a minute.
+ * Logs how many datagrams were rejected for each reason, how many the system dropped, and that a flood began, each at
+ * most once a minute. It reads the counters on its own thread, so logging a flood costs the loop nothing and the log
+ * one line a minute.
  */
 final class DropLog implements AutoCloseable {
 
@@ -53,7 +53,7 @@ final class DropLog implements AutoCloseable {
         executor.shutdownNow();
     }
 
-    /** Writes a line for each kind that has more than at its last line, if that is a minute ago. */
+    /** Writes a line for each counter that has grown since its last line, if that line is at least a minute old. */
     synchronized void look(long nowNanos) {
         for (RejectReason reason : RejectReason.values()) {
             tell(reason.tag(), node.counters().rejected(reason), nowNanos, more -> rejected(reason, more));
@@ -72,7 +72,7 @@ final class DropLog implements AutoCloseable {
 
     private static void rejected(RejectReason reason, long more) {
         switch (reason) {
-            // Belongs to every start, of this node or another: what is not admitted is asked for a token.
+            // These rejections occur whenever a node starts: a sender that is not admitted is asked for a token.
             case NOT_ADMITTED, LEFT_INCARNATION -> log.debug("Rejected {} datagrams: {}", more, reason.tag());
             case CLUSTER -> log.warn(
                     "Rejected {} datagrams since the last such line: cluster. Their senders have another"

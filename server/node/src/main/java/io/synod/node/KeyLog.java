@@ -5,7 +5,7 @@ import io.synod.protocol.seal.KeyRing;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes to the log when the file of keys has changed, and why it cannot be used. */
+/** Logs that the key file has changed, or why the file cannot be used. */
 final class KeyLog implements KeyFollower.Listener {
 
     private static final Logger log = LoggerFactory.getLogger(KeyLog.class);

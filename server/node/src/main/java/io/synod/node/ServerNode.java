@@ -75,7 +75,7 @@ public final class ServerNode implements AutoCloseable {
     private final List<RolePart> parts = new ArrayList<>();
     private final NodeViews views;
     private final DropLog dropLog;
-    /** What closes the stores, the last one opened first. */
+    /** The actions that close the stores, in the reverse order of opening. */
     private final Deque<Runnable> stores;
     /** Whether this class runs the loop, and so must wait for its end. */
     private volatile boolean runsLoop;
@@ -195,7 +195,7 @@ public final class ServerNode implements AutoCloseable {
                 .withContinuation(description.continuation());
     }
 
-    /** Starts the threads beside the loop, and says in the log who this node is and what is wrong with its surroundings. */
+    /** Starts the threads beside the loop, and logs the node's identity and any problems of its surroundings. */
     public void loopStarted() {
         loop().whenEnded(() -> {
             Throwable failure = loop().failure();
@@ -211,7 +211,10 @@ public final class ServerNode implements AutoCloseable {
         StartLog.write(core, transport);
     }
 
-    /** Ends the threads beside the loop, and tells readers of the log that it ends. They need the loop, so they end before it. */
+    /**
+     * Ends the threads beside the loop, and tells readers that the log ends. The threads need the loop, so they end
+     * before the loop does.
+     */
     public void loopStops() {
         parts.forEach(RolePart::stop);
         dropLog.close();

@@ -11,7 +11,7 @@ import io.synod.udp.UdpTransport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says in the log who a node is that has just started, and what is wrong with its socket, keys or peers. */
+/** Logs the identity of a node that has just started, and any problems with its socket, keys or peers. */
 final class StartLog {
 
     private static final Logger log = LoggerFactory.getLogger(StartLog.class);

@@ -11,11 +11,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Where the numbers of a store's commits stand in its files, as they were before an engine changed any ({@link CommitTag}). */
+/** Locates the commit marks ({@link CommitTag}) in a store's files, before the engine changes any file. */
 public final class CommitMarks {
 
     private static final int CHUNK_BYTES = 1 << 20;
-    /** Sorted files that are larger hold instances, of which there may be more than can be read twice at a start. */
+    /** Larger sorted files are skipped: they hold instances, which may be too many to read twice at a start. */
     private static final long SORTED_BYTES_MAX = 1 << 20;
 
     /** The marks in one file, in the order in which they stand there. */
@@ -45,8 +45,8 @@ public final class CommitMarks {
     private CommitMarks() {}
 
     /**
-     * Reads the files below a directory that may hold marks: an engine's log of writes, and what it has sorted of the records that
-     * are kept once.
+     * Reads the files below a directory that may hold marks: the engine's log of writes, and the small sorted files,
+     * which hold the state records.
      */
     public static CommitMarks below(Path directory, CommitTag tag) throws IOException {
         List<Path> paths;
@@ -60,7 +60,7 @@ public final class CommitMarks {
             try (InputStream in = Files.newInputStream(path)) {
                 read(in, chunk, tag, inFile);
             } catch (NoSuchFileException _) {
-                // Nobody writes here but an engine that is not open yet.
+                // Only the engine writes here, and it is not open yet, so no file may vanish.
                 throw new IOException(path + " vanished while it was looked at");
             }
             marks.files.add(inFile);
@@ -91,7 +91,7 @@ public final class CommitMarks {
         found.length = offset + kept;
     }
 
-    /** Returns the highest number; 0 if there is none. */
+    /** Returns the highest commit number; 0 if there is no mark. */
     public long highest() {
         long highest = 0;
         for (InFile inFile : files) {
@@ -103,10 +103,10 @@ public final class CommitMarks {
     }
 
     /**
-     * Returns where what made an engine stop reading must lie, in words. A mark stands at the beginning of its commit: so it is between
-     * the mark of the last commit that was read and the second one behind it.
+     * Describes where the damage must lie that made the engine stop reading. A mark stands at the beginning of its
+     * commit, so the damage lies between the mark of the last commit that was read and the second mark after it.
      *
-     * @param lastRead the last commit that it read; a higher one is marked somewhere
+     * @param lastRead the last commit that the engine read; a higher commit is marked somewhere
      */
     public String damageAfter(long lastRead) {
         String behind = "";

@@ -7,20 +7,20 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Sixteen random bytes by which a store finds the numbers of its commits in the bytes of its files, whatever an engine's
- * recovery makes of these.
+ * Sixteen random bytes by which a store finds its commit numbers in the raw bytes of its files, regardless of the
+ * engine's recovery.
  *
- * <p>An engine that replays a log takes the first record that it cannot read for the end, be it torn or damaged. But a commit
- * is begun only when the one before is durable. So a commit found in the files is proof that all before it were synced: if they
- * are not recovered, the store is damaged, and not torn. A mark that lies across a border of the engine's blocks is not found,
- * and those around it are.
+ * <p>An engine that replays a log takes the first unreadable record for the end, whether that record is torn or
+ * damaged. But a commit begins only when the previous commit is durable. So a commit that is found in the files proves
+ * that all earlier commits were synced: if they are not recovered, the store is damaged, not torn. A mark that lies
+ * across a border of the engine's blocks is not found, but the marks around it are.
  *
- * @param high the first half
- * @param low the second half
+ * @param high the first half of the tag
+ * @param low the second half of the tag
  */
 public record CommitTag(long high, long low) {
 
-    /** What a mark takes: the tag, the number, and a check over both. */
+    /** The size of a mark, which holds the tag, the commit's number, and a check over both. */
     public static final int BYTES = 4 * Long.BYTES;
 
     private static final int NUMBER_AT = 2 * Long.BYTES;
@@ -33,7 +33,7 @@ public record CommitTag(long high, long low) {
         return ByteBuffer.allocate(BYTES).putLong(high).putLong(low).putLong(number).putLong(check(number)).array();
     }
 
-    /** Tells a mark from the beginning of one that an engine has cut in two, with bytes of its own between. */
+    /** Computes the check that tells a whole mark from a mark that the engine has split with bytes of its own. */
     private long check(long number) {
         return Mixing.mix(number ^ Mixing.mix(low));
     }
@@ -43,7 +43,7 @@ public record CommitTag(long high, long low) {
         return mark.length == BYTES ? numberAt(mark, 0) : -1;
     }
 
-    /** Returns the number of the mark that begins there; -1 if none does. */
+    /** Returns the number of the mark that begins at an offset; -1 if no mark begins there. */
     long numberAt(byte[] bytes, int at) {
         if ((long) LONG.get(bytes, at) != high || (long) LONG.get(bytes, at + Long.BYTES) != low) {
             return -1;
@@ -52,7 +52,7 @@ public record CommitTag(long high, long low) {
         return (long) LONG.get(bytes, at + CHECK_AT) == check(number) ? number : -1;
     }
 
-    /** Returns where the next mark begins in some bytes, at {@code from} or behind; -1 if none does. */
+    /** Returns the offset of the next mark at or after {@code from}; -1 if there is none. */
     int next(byte[] bytes, int from, int end) {
         byte first = (byte) (high >>> (Long.SIZE - Byte.SIZE));
         for (int i = from; i <= end - BYTES; i++) {

@@ -2,7 +2,10 @@ package io.synod.storage;
 
 import java.util.function.LongConsumer;
 
-/** Passes the time of each commit on to a listener, once there is one: a store exists before its meters do. Thread-safe. */
+/**
+ * Passes each commit's duration to a listener that is set later, since a store exists before its meters do.
+ * Thread-safe.
+ */
 public final class CommitTimes implements LongConsumer {
 
     private volatile LongConsumer listener = _ -> {};

@@ -2,7 +2,7 @@ package io.synod.storage;
 
 import java.io.IOException;
 
-/** A commit found no room on the disk, so that nothing of it was synced, and nothing synced before is in doubt. */
+/** A commit found no room on the disk. No part of the commit was synced, and earlier commits are not in doubt. */
 public final class DiskFullException extends IOException {
 
     private static final long serialVersionUID = 1L;

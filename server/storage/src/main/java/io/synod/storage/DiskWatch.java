@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks now and then at what is left on the store's disk, and tells a role when that becomes too little and when it is
- * enough again: a commit that finds no room would be the last, so it must not come to that.
+ * Polls the free space on a store's disk, and tells a role when the space becomes too small and when it is enough
+ * again. A commit that finds no room would be the store's last, so the role must act earlier.
  */
 public final class DiskWatch implements AutoCloseable {
 
@@ -27,11 +27,12 @@ public final class DiskWatch implements AutoCloseable {
     private boolean nearlyFull;
 
     /**
-     * @param property says how much must be left
-     * @param consequence what the role does about it, for the log
-     * @param freeBytes what is left; {@link Long#MAX_VALUE} where nothing is written
-     * @param freeBytesMin with less left the disk is nearly full; with an eighth more it is no longer
-     * @param tell is given whether it is nearly full, on the timer's thread; returns whether the role took it
+     * @param property the name of the property that sets the minimum, for the log
+     * @param consequence the role's reaction to a nearly full disk, for the log
+     * @param freeBytes supplies the free bytes; {@link Long#MAX_VALUE} if the store writes nothing
+     * @param freeBytesMin the disk is nearly full below this many free bytes, until an eighth more than this is free
+     * @param tell receives whether the disk is nearly full, on the timer's thread; returns whether the role took the
+     *     report
      */
     public DiskWatch(String property, String consequence, LongSupplier freeBytes, long freeBytesMin,
             Predicate<Boolean> tell) {
@@ -42,7 +43,7 @@ public final class DiskWatch implements AutoCloseable {
         this.tell = tell;
     }
 
-    /** Looks once. What the role did not take is told again by the next look. */
+    /** Checks the free space once. The next check repeats a report that the role did not take. */
     void look() {
         long free = freeBytes.getAsLong();
         boolean now = free < (nearlyFull ? freeBytesMin + freeBytesMin / 8 : freeBytesMin);
@@ -58,7 +59,7 @@ public final class DiskWatch implements AutoCloseable {
         }
     }
 
-    /** Begins to look, unless the store writes nothing. */
+    /** Starts the checks, unless the store writes nothing. */
     public void start() {
         if (freeBytes.getAsLong() != Long.MAX_VALUE) {
             var _ = timer.scheduleWithFixedDelay(this::look, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);

@@ -27,48 +27,50 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * RocksDB as the stores of roles use it: a column family for what is kept once, in which stand whose store it is and the mark
- * of the last commit, and others as the store wants them. A commit is one batch, synced in the log of writes; log files are
- * used again, so that a sync need not wait for a file to grow. That works only with point-in-time recovery, which cuts the
- * log at the first record that it cannot read; {@link StoreDirectory#reached} tells a torn log from a damaged one, and a file
- * beside the engine's names the last synced commit.
+ * Wraps RocksDB for the stores of roles. The first column family holds the state records, among them the store's
+ * identity and the mark of the last commit; a store adds other families as it needs them. A commit is one batch, synced
+ * in the log of writes. Log files are reused, so that a sync need not wait for a file to grow. Reuse works only with
+ * point-in-time recovery, which cuts the log at the first unreadable record; {@link StoreDirectory#reached} tells a
+ * torn log from a damaged log, and a file beside the engine's directory names the last synced commit.
  *
- * <p>One thread commits; others may read {@link #db} meanwhile, and must be done before {@link #close}.
+ * <p>One thread commits. Other threads may read {@link #db} meanwhile, and must finish before {@link #close}.
  */
 public final class RocksEngine implements AutoCloseable {
 
-    /** The record that says whose the store is, as text. */
+    /** The key of the record that holds the store's identity, as text. */
     public static final byte[] IDENTITY = name("identity");
     /** The record that holds the mark of the last commit ({@link CommitTag#mark}). */
     public static final byte[] COMMIT = name("commit");
 
     /**
-     * How much the engine handles at a time.
+     * The sizes of the engine's blocks and memtables.
      *
-     * @param blockBytes how much is read together of what is sorted. The engine holds some 20 bytes in memory for each block
-     * @param memtableBytes what is kept in memory before it goes to a sorted file, and so about what a start has to replay
-     * @param memtablesMax how many times that may be in memory, while it goes there
+     * @param blockBytes how many bytes of a sorted file are read together. The engine holds some 20 bytes in memory for
+     *     each block
+     * @param memtableBytes how many bytes stay in memory before they go to a sorted file, and so about how many bytes a
+     *     start has to replay
+     * @param memtablesMax how many memtables may be in memory, including those that are being written to sorted files
      */
     public record Sizes(int blockBytes, long memtableBytes, int memtablesMax) {
 
-        /** Good for reading single records. */
+        /** These sizes suit reads of single records. */
         public static final Sizes USUAL = new Sizes(4 << 10, 16 << 20, 3);
     }
 
-    /** What an engine is opened for. */
+    /** The purpose for which an engine is opened. */
     private enum Purpose {
         MAKE, USE, READ
     }
 
     private static final int LOGS_RECYCLED = 2;
-    /** Written out early while a sorted file is made, so that its end does not hold up the syncs of commits. */
+    /** A sorted file is written out in steps of this size, so that its final sync does not hold up commits. */
     private static final long BYTES_PER_SYNC = 1 << 20;
 
-    /** How RocksDB says what it did when a file took no more bytes. */
+    /** Matches RocksDB's messages for the operations that can run out of room before a sync. */
     private static final Pattern BEFORE_A_SYNC = Pattern.compile("[Ww]hile (appending|pwrite|fallocate|open|link)");
 
     private final StoreIdentity identity;
-    /** Null where the engine is only read. */
+    /** The mark is null if the engine is open only for reading. */
     private final @Nullable SyncedMark mark;
     private final DBOptions options;
     private final ColumnFamilyOptions familyOptions;
@@ -92,7 +94,7 @@ public final class RocksEngine implements AutoCloseable {
                 .setMaxBgErrorResumeCount(0)
                 .setStatsDumpPeriodSec(0).setStatsPersistPeriodSec(0)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setKeepLogFileNum(2);
-        // Not compressed: clients' bytes seldom are worth it, and marks of commits must be found in the files.
+        // Compression is off: clients' bytes seldom gain from it, and commit marks must be found in the files.
         familyOptions = new ColumnFamilyOptions().setCompressionType(CompressionType.NO_COMPRESSION)
                 .setTableFormatConfig(new BlockBasedTableConfig().setBlockSize(sizes.blockBytes()))
                 .setWriteBufferSize(sizes.memtableBytes())
@@ -114,7 +116,7 @@ public final class RocksEngine implements AutoCloseable {
         return name.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Makes an empty engine that knows whose it is, and closes it. */
+    /** Creates an empty engine that records the store's identity, and closes the engine. */
     public static void make(Path directory, StoreIdentity identity, byte[]... families) throws IOException {
         loadLibrary(directory.resolveSibling("native"));
         try (RocksEngine engine = new RocksEngine(directory, identity, Purpose.MAKE, Sizes.USUAL, List.of(families));
@@ -132,9 +134,9 @@ public final class RocksEngine implements AutoCloseable {
     }
 
     /**
-     * Opens an engine that is there.
+     * Opens an existing engine.
      *
-     * @param families the names of the column families beside the first, as it was made with
+     * @param families the names of the column families after the first, as they were given when the engine was created
      */
     public static RocksEngine open(Path directory, StoreIdentity identity, Sizes sizes, byte[]... families)
             throws IOException {
@@ -160,7 +162,7 @@ public final class RocksEngine implements AutoCloseable {
         }
     }
 
-    /** Closes itself where it is another's, or cannot tell. */
+    /** Closes the engine and throws if its identity record is missing, unreadable or another store's. */
     private void requireIdentity() throws IOException, RocksDBException {
         boolean own = false;
         try {
@@ -176,15 +178,18 @@ public final class RocksEngine implements AutoCloseable {
         }
     }
 
-    /** RocksDB unpacks its native code at each start, and would leave it with the system's temporary files when killed. */
+    /**
+     * Unpacks RocksDB's native code into a directory. By default each start unpacks the code among the system's
+     * temporary files, where a killed process would leave it.
+     */
     private static void loadLibrary(Path directory) throws IOException {
         Files.createDirectories(directory);
         NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
     }
 
     /**
-     * Says what failed; a disk that was full before anything was synced as {@link DiskFullException}. A sync may find no room either
-     * (fsync(2)), and what it leaves on the disk is not known.
+     * Converts a failure of RocksDB. A disk that was full before anything was synced gives {@link DiskFullException}. A
+     * sync that finds no room (fsync(2)) does not, because the disk's contents are then unknown.
      */
     public static IOException failed(String what, RocksDBException cause) {
         Status status = cause.getStatus();
@@ -199,12 +204,12 @@ public final class RocksEngine implements AutoCloseable {
         return db;
     }
 
-    /** The column families, that of what is kept once first. */
+    /** Returns a column family. Index 0 is the family of the state records. */
     public ColumnFamilyHandle family(int index) {
         return families.get(index);
     }
 
-    /** Begins a commit: the batch has its mark and nothing else. What it writes comes behind the mark ({@link CommitMarks}). */
+    /** Begins a commit by leaving only its mark in the batch. The writes follow the mark ({@link CommitMarks}). */
     public void begin(long commit, WriteBatch batch) throws RocksDBException {
         batch.clear();
         batch.put(family(0), COMMIT, identity.tag().mark(commit));
@@ -218,17 +223,17 @@ public final class RocksEngine implements AutoCloseable {
     }
 
     /**
-     * Makes many records durable by themselves, all or nothing, and writes them once ({@link SortedFiles}). What a commit says of them comes
-     * after it.
+     * Makes many records durable outside a commit, all or none, and writes them only once ({@link SortedFiles}). A
+     * commit that refers to the records must come afterwards.
      */
     public void addSorted(ColumnFamilyHandle family, SortedFiles.Records records) throws RocksDBException, IOException {
         sortedFiles.add(db, family, records);
     }
 
     /**
-     * Copies what is durable, by links where the disk allows; commits may go on meanwhile.
+     * Copies the durable state, by links where the disk allows, while commits may go on.
      *
-     * @param directory where to; made here
+     * @param directory the target directory, which this method creates
      */
     public void copyTo(Path directory) throws IOException {
         try (Checkpoint checkpoint = Checkpoint.create(db)) {
@@ -239,11 +244,11 @@ public final class RocksEngine implements AutoCloseable {
     }
 
     /**
-     * Lets go of what is in memory, if that is much: what of it is not deleted goes to sorted files, in the background. That is little
-     * just after much was deleted.
+     * Flushes the memtables in the background if one family's memtable is large. Only records that are not deleted go
+     * to sorted files, so a flush just after a large deletion writes little.
      *
-     * @param family the column family that may have much
-     * @param bytesMin how much that is
+     * @param family the column family whose memtable is measured
+     * @param bytesMin the size from which the memtable counts as large
      */
     public void flushIfLarge(ColumnFamilyHandle family, long bytesMin) throws RocksDBException {
         if (db.getLongProperty(family, "rocksdb.cur-size-active-mem-table") >= bytesMin
@@ -254,16 +259,16 @@ public final class RocksEngine implements AutoCloseable {
         }
     }
 
-    /** Writes all that is in memory to sorted files, and waits for it. */
+    /** Writes all memtables to sorted files, and waits until they are written. */
     public void flush() {
         try (FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
             db.flush(wait, families);
         } catch (RocksDBException e) {
-            // All of it is in the log.
+            // The log of writes still holds every record.
         }
     }
 
-    /** Prepares for the end, so that the next start has less to replay. Not to be called after a commit failed. */
+    /** Prepares for closing, so that the next start replays less. It must not be called after a failed commit. */
     public void settle() {
         flush();
         Objects.requireNonNull(mark).force();

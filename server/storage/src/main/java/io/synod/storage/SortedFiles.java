@@ -16,8 +16,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileWriter;
 
 /**
- * Writes many records as a sorted file, which then becomes part of the engine. So their bytes are written once, and not to the log of
- * writes first. It takes several syncs, and is only worth it for a megabyte or more.
+ * Writes many records as a sorted file, which then becomes part of the engine. The records bypass the log of writes, so
+ * their bytes are written once. Adding a file takes several syncs, and pays only for a megabyte or more.
  */
 public final class SortedFiles implements AutoCloseable {
 
@@ -33,7 +33,7 @@ public final class SortedFiles implements AutoCloseable {
         void writeTo(Writer writer) throws RocksDBException;
     }
 
-    /** Where a file is written, beside the engine's directory. */
+    /** The name under which a file is written, beside the engine's directory. */
     private static final String FILE = "sorted.forming";
 
     private final Path file;
@@ -48,10 +48,10 @@ public final class SortedFiles implements AutoCloseable {
         this.options = new Options(options, familyOptions);
     }
 
-    /** Adds records to a column family, all or none; durable on return. */
+    /** Adds records to a column family, all or none. The records are durable on return. */
     void add(RocksDB db, ColumnFamilyHandle family, Records records)
             throws RocksDBException, IOException {
-        // What a kill left there may be a file of the engine's by another name, which must not be overwritten.
+        // A file that a killed process left may be a link to one of the engine's files, and must not be overwritten.
         Files.deleteIfExists(file);
         try (SstFileWriter writer = new SstFileWriter(environment, options)) {
             writer.open(file.toString());

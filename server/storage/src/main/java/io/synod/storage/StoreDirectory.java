@@ -17,18 +17,18 @@ import org.jspecify.annotations.Nullable;
  * The directory of one store, held by one process.
  *
  * <pre>
- *   lock                      locked by the process that has it; names it
+ *   lock                      locked by the process that holds the directory; names that process
  *   store/                    appears whole or not at all
- *     identity.properties     whose it is ({@link StoreIdentity})
+ *     identity.properties     the store's owner ({@link StoreIdentity})
  *     engine/                 the engine's files
- *     sorted.forming          a file that is written to become one of the engine's ({@link SortedFiles})
+ *     sorted.forming          a file that is written to become an engine file ({@link SortedFiles})
  *     synced                  the last commit that was synced ({@link SyncedMark})
- *     reached                 a commit before which some start has found that all were durable ({@link CommitTag})
- *     failed                  there if a commit failed: why
- *     damaged                 there if something durable was found to be lost: what, and where
+ *     reached                 a start found that all commits before this one were durable ({@link CommitTag})
+ *     failed                  exists if a commit failed; holds the cause
+ *     damaged                 exists if durable commits were lost; names them and the place of the damage
  * </pre>
  *
- * A store that is there is never taken for an empty one: what is missing or cannot be read in it refuses the start.
+ * An existing store is never taken for an empty store: missing or unreadable data makes the start fail.
  */
 public final class StoreDirectory implements AutoCloseable {
 
@@ -38,7 +38,7 @@ public final class StoreDirectory implements AutoCloseable {
         void make(Path directory, StoreIdentity identity) throws IOException;
     }
 
-    /** The name of the file that says whose a store is. */
+    /** The name of the file that holds a store's identity. */
     public static final String IDENTITY = "identity.properties";
 
     private final Path path;
@@ -54,7 +54,7 @@ public final class StoreDirectory implements AutoCloseable {
     /**
      * Locks a directory and opens the store in it, or makes one where there is none.
      *
-     * @param fresh what a new store is to be; an existing one must be of the same cluster, role and id
+     * @param fresh the identity of a new store; an existing store must be of the same cluster, role and id
      * @throws StoreUnusableException if the directory is in use, foreign, damaged, or cannot be used
      */
     public static StoreDirectory open(Path path, StoreIdentity fresh, EngineMaker maker) {
@@ -117,7 +117,7 @@ public final class StoreDirectory implements AutoCloseable {
         return StoreIdentity.read(store.resolve(IDENTITY));
     }
 
-    /** From here on this version writes in the store: an earlier one must find out that it cannot read it. */
+    /** Raises the store's format before this version writes, so that an earlier version refuses the store. */
     private void useFormat() throws IOException {
         if (StoreIdentity.isOfEarlierFormat(file(IDENTITY))) {
             StoreFiles.write(file(IDENTITY), identity.toLines());
@@ -126,7 +126,7 @@ public final class StoreDirectory implements AutoCloseable {
 
     private static void make(Path path, Path store, StoreIdentity fresh, EngineMaker maker) throws IOException {
         Path forming = path.resolve("store.forming");
-        // What an earlier start did not finish has never been voted with.
+        // No role has voted with a store that an earlier start did not finish creating.
         StoreFiles.deleteTree(forming);
         Files.createDirectory(forming);
         maker.make(forming.resolve("engine"), fresh);
@@ -156,13 +156,13 @@ public final class StoreDirectory implements AutoCloseable {
         }
     }
 
-    /** Says that the store has lost something of what was durable: it must not be used, and nothing of it is changed. */
+    /** Returns the exception for a store that has lost durable data and must not be used. No file is changed. */
     public StoreUnusableException damaged(String what, @Nullable Throwable cause) {
         return new StoreUnusableException("the store in " + path + " is damaged, and what is left of it is not used: "
                 + what + wayBack(), cause);
     }
 
-    /** What may be done about a store that is not used any more. */
+    /** Returns the advice for an operator whose store is refused. */
     private String wayBack() {
         return switch (identity.role()) {
             case ACCEPTOR -> "; keep it, start the acceptor on an empty directory, and bring it back with"
@@ -176,12 +176,12 @@ public final class StoreDirectory implements AutoCloseable {
         return identity;
     }
 
-    /** Where the engine's files are. */
+    /** Returns the directory of the engine's files. */
     public Path engine() {
         return file("engine");
     }
 
-    /** Copies whose store it is, and what it remembers of itself; not how far its engine has come. */
+    /** Copies the store's identity and its notes of damage and doubt, but not the files that track its commits. */
     public void copyNotesTo(Path target) throws IOException {
         for (String name : List.of(IDENTITY, "unreadable", "doubted")) {
             if (Files.exists(file(name))) {
@@ -190,7 +190,7 @@ public final class StoreDirectory implements AutoCloseable {
         }
     }
 
-    /** Where the store keeps a file of its own beside the engine's. */
+    /** Returns the path of a file that the store keeps beside the engine's directory. */
     public Path file(String name) {
         return path.resolve("store").resolve(name);
     }
@@ -204,11 +204,11 @@ public final class StoreDirectory implements AutoCloseable {
     }
 
     /**
-     * Looks, before the engine changes anything, for the commit that its files go up to, and remembers it: an engine that
-     * cuts its log short would leave nothing by which the next start could notice.
+     * Finds and records the commit that the engine's files reach, before the engine changes any file. An engine that
+     * cuts its log short would leave no trace by which the next start could notice the loss.
      *
-     * @param marks what is in the engine's files
-     * @return a commit before which all were durable: one that was begun, or the next that could have been
+     * @param marks the marks in the engine's files
+     * @return a commit before which all commits were durable: the last that was begun, or the next that could have been
      */
     public long reached(CommitMarks marks) throws IOException {
         Path file = file("reached");
@@ -229,12 +229,12 @@ public final class StoreDirectory implements AutoCloseable {
     }
 
     /**
-     * Refuses a store of which the engine has recovered less than was durable, and notes it: the engine leaves nothing of it for the
-     * next start to see.
+     * Refuses a store whose engine recovered fewer commits than were durable. It notes the loss in a file, because the
+     * engine leaves no trace of the loss for the next start.
      *
      * @param recovered the last commit that the engine has recovered
-     * @param reached what {@link #reached} has returned
-     * @param marks what was in the engine's files before it opened them
+     * @param reached the result of {@link #reached}
+     * @param marks the marks in the engine's files before the engine opened them
      * @throws StoreUnusableException if commits are lost
      */
     public void requireAllRecovered(long recovered, long reached, CommitMarks marks) throws IOException {
@@ -248,12 +248,12 @@ public final class StoreDirectory implements AutoCloseable {
         }
     }
 
-    /** Notes that a commit failed, so that no later process opens the store; as well as a failing disk allows. */
+    /** Notes that a commit failed, so that no later process opens the store. A failing disk may lose the note. */
     public void markFailed(Throwable cause) throws IOException {
         StoreFiles.write(failed(), List.of("a commit failed: " + cause));
     }
 
-    /** Returns what is left on the disk of a directory, which need not exist yet. */
+    /** Returns the free bytes on the disk of a directory, which need not exist yet. */
     public static long freeBytes(Path path) throws IOException {
         Path existing = path.toAbsolutePath();
         while (!Files.exists(existing) && existing.getParent() != null) {
@@ -262,7 +262,7 @@ public final class StoreDirectory implements AutoCloseable {
         return Files.getFileStore(existing).getUsableSpace();
     }
 
-    /** Lets others have the directory. */
+    /** Releases the directory's lock. */
     @Override
     public void close() {
         close(lockFile);
@@ -274,7 +274,7 @@ public final class StoreDirectory implements AutoCloseable {
                 lockFile.close();
             }
         } catch (IOException e) {
-            // The lock goes with the process.
+            // The system releases the lock when the process ends.
         }
     }
 }

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** What is done with files so that it holds across a power cut. */
+/** File operations whose results survive a power cut. */
 public final class StoreFiles {
 
     private StoreFiles() {}
 
-    /** Writes a file whole or not at all; durable on return. */
+    /** Writes a file whole or not at all. The file is durable on return. */
     public static void write(Path file, List<String> lines) throws IOException {
         Path whole = file.resolveSibling(file.getFileName() + ".new");
         Files.write(whole, lines, StandardCharsets.UTF_8);
@@ -26,7 +26,7 @@ public final class StoreFiles {
         move(whole, file);
     }
 
-    /** Renames a file or directory; durable on return. */
+    /** Renames a file or directory. The new name is durable on return. */
     public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         syncDirectory(Objects.requireNonNull(to.toAbsolutePath().getParent()));
@@ -37,7 +37,7 @@ public final class StoreFiles {
         sync(directory, StandardOpenOption.READ);
     }
 
-    /** Makes a directory and all in it durable. */
+    /** Makes a directory and its contents durable. */
     public static void syncTree(Path directory) throws IOException {
         try (Stream<Path> walk = Files.walk(directory)) {
             for (Path path : walk.toList()) {
@@ -52,7 +52,7 @@ public final class StoreFiles {
         }
     }
 
-    /** Deletes a directory and all in it, if it is there. */
+    /** Deletes a directory and its contents, if the directory exists. */
     public static void deleteTree(Path directory) throws IOException {
         if (Files.exists(directory)) {
             List<Path> paths;
@@ -65,7 +65,7 @@ public final class StoreFiles {
         }
     }
 
-    /** Returns what the files below a directory take, as far as they can be looked at. */
+    /** Returns the total bytes of the files below a directory; 0 if the directory cannot be listed. */
     public static long bytesBelow(Path directory) {
         try (Stream<Path> walk = Files.walk(directory)) {
             return walk.mapToLong(StoreFiles::length).sum();
@@ -78,7 +78,7 @@ public final class StoreFiles {
         try {
             return Files.isRegularFile(path) ? Files.size(path) : 0;
         } catch (IOException e) {
-            // The engine has deleted it meanwhile.
+            // The engine has deleted the file meanwhile.
             return 0;
         }
     }

@@ -12,10 +12,10 @@ import java.util.Properties;
 import java.util.random.RandomGenerator;
 
 /**
- * Whom a store belongs to; it never changes.
+ * Identifies the owner of a store. A store's identity never changes.
  *
  * @param cluster the cluster's name
- * @param role the role that remembers in it
+ * @param role the role that keeps its state in the store
  * @param id the id of the node of that role
  * @param storageId names this incarnation of the store
  * @param tag stands before the number of each commit in the engine's files
@@ -23,8 +23,8 @@ import java.util.random.RandomGenerator;
 public record StoreIdentity(String cluster, RoleType role, int id, StorageId storageId, CommitTag tag) {
 
     /**
-     * Of the whole store: its records too. Format 2 adds the watermark and the memberships to an acceptor's, and names to
-     * checkpoints; a store of format 1 lacks them and is otherwise the same.
+     * The format of the whole store, including its records. Format 2 adds the watermark and the memberships to an
+     * acceptor's records, and names to checkpoints. A store of format 1 lacks these and is otherwise the same.
      */
     private static final String FORMAT = "2";
 
@@ -32,16 +32,16 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
     private static final int HEX = 16;
 
     /**
-     * Returns what a new store is to be.
+     * Returns the identity for a new store.
      *
-     * @param random draws what its commits are marked with
+     * @param random draws the tag that marks the store's commits
      */
     public static StoreIdentity draw(String cluster, RoleType role, int id, StorageId storageId,
             RandomGenerator random) {
         return new StoreIdentity(cluster, role, id, storageId, new CommitTag(random.nextLong(), random.nextLong()));
     }
 
-    /** Writes it for people and for {@link #read}. */
+    /** Returns the identity as lines that people and {@link #read} can read. */
     public List<String> toLines() {
         return List.of(
                 "# The store of " + name(role) + " " + id
@@ -56,7 +56,7 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
         return role.name().toLowerCase(Locale.ROOT);
     }
 
-    /** As a properties file has it. */
+    /** Escapes a text for a properties file. */
     private static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
         text.chars().forEach(c -> escaped.append(c > ' ' && c < 0x7F && c != '\\'
@@ -70,15 +70,15 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
     }
 
     /**
-     * Reads what {@link #toLines} wrote, of this format or an earlier one.
+     * Reads a file with the lines of {@link #toLines}, in this format or an earlier format.
      *
-     * @throws IOException if it cannot be read, or something is missing or wrong in it
+     * @throws IOException if the file cannot be read, or an entry is missing or wrong
      */
     public static StoreIdentity read(Path file) throws IOException {
         return parse(Files.readString(file));
     }
 
-    /** As {@link #read}, of the text. */
+    /** Parses a text as {@link #read} parses a file. */
     static StoreIdentity parse(String text) throws IOException {
         Properties properties = new Properties();
         try {
@@ -99,7 +99,7 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
         }
     }
 
-    /** Whether a file that {@link #read} takes is of an earlier format. */
+    /** Returns whether a file that {@link #read} takes is of an earlier format. */
     static boolean isOfEarlierFormat(Path file) throws IOException {
         return Files.readAllLines(file).contains("format=" + FIRST_FORMAT);
     }

@@ -9,19 +9,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens stores. What cannot be read or written while the disk is full says nothing of the store: it is opened again when there
- * is room, so that a node which was started meanwhile continues by itself.
+ * Opens stores. An I/O failure on a full disk says nothing about the store, so the store is opened again when there is
+ * room. A node that was started on a full disk thus continues by itself.
  */
 public final class StoreOpening {
 
-    /** How much room there is, and how to wait for it; tests put another in its place. */
+    /** Measures the free space and waits for more. Tests substitute their own implementation. */
     interface FreeSpace {
         long freeBytes(Path path) throws IOException;
 
         void pause() throws InterruptedException;
     }
 
-    /** More than an opening takes: native code is unpacked, and what the engine's log holds goes to new files. */
+    /** This room is more than an opening needs to unpack native code and to write the engine's log to new files. */
     static final long ROOM_BYTES = 128 << 20;
 
     private static final Logger log = LoggerFactory.getLogger(StoreOpening.class);
@@ -43,11 +43,12 @@ public final class StoreOpening {
     private StoreOpening() {}
 
     /**
-     * Opens a store, and waits for room where that is what it lacks; as long as it takes, or until the process is told to end.
+     * Opens a store. If the disk lacks room, it waits until there is room or the process is told to end.
      *
      * @param path the store's directory
-     * @param attempt opens it, or throws and lets go of all that it had opened
-     * @throws StoreUnusableException if it is not for lack of room that the store cannot be opened, or the wait was ended
+     * @param attempt opens the store, or releases all that it had opened and throws
+     * @throws StoreUnusableException if the store cannot be opened for a reason other than lack of room, or the wait
+     *     was ended
      */
     public static <T> T open(Path path, Supplier<T> attempt) {
         return open(path, attempt, DISK);
@@ -66,7 +67,7 @@ public final class StoreOpening {
         }
     }
 
-    /** Only what the system refused may be for lack of room; what was read and found wrong is not. */
+    /** Only an I/O failure can be due to lack of room; data that was read and found wrong cannot. */
     private static boolean lacksRoom(Path path, FreeSpace space, StoreUnusableException failure) {
         try {
             return failure.getCause() instanceof DiskFullException
@@ -78,7 +79,7 @@ public final class StoreOpening {
     }
 
     private static void await(Path path, FreeSpace space, StoreUnusableException failure) {
-        // The starting thread is in Spring's hands, which would wait for it when the process is told to end.
+        // In a service, Spring would wait for the starting thread at shutdown, so a hook interrupts that thread.
         Thread ending = new Thread(Thread.currentThread()::interrupt, "end the wait for room");
         Runtime.getRuntime().addShutdownHook(ending);
         try {
@@ -100,7 +101,7 @@ public final class StoreOpening {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // The process ends, and the hook with it.
+            // The process is already ending, so the hook need not be removed.
         }
     }
 
@@ -121,7 +122,7 @@ public final class StoreOpening {
         } while (free < ROOM_BYTES);
     }
 
-    /** What went wrong, without what it would mean if there were room. */
+    /** Returns the underlying failure, without the conclusions that would hold only if the disk had room. */
     private static String reason(StoreUnusableException failure) {
         Throwable cause = failure.getCause();
         return String.valueOf(cause == null ? failure.getMessage() : cause.getMessage());

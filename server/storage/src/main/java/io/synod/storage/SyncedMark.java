@@ -7,15 +7,16 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /**
- * A file that names the last commit that was synced. It is written behind each commit and not synced itself, so it costs a commit
- * nothing that counts. It holds at once when the process dies, and across a power cut as soon as the system has written it back. Until
- * then a damaged last commit looks like one that was under way: only a second sync for each commit could tell them apart.
+ * A file that names the last synced commit. The file is written after each commit but is not synced, so its cost is
+ * negligible. The mark survives the death of the process at once, and a power cut as soon as the system has written the
+ * file back. Until then a damaged last commit looks like an unfinished commit: only a second sync for each commit could
+ * tell the two apart.
  *
- * <p>One thread writes.
+ * <p>One thread writes the file.
  */
 final class SyncedMark implements AutoCloseable {
 
-    /** The name of the file, in the directory that holds the engine's. */
+    /** The name of the file, which lies beside the engine's directory. */
     static final String FILE = "synced";
 
     private final RandomAccessFile file;
@@ -41,7 +42,7 @@ final class SyncedMark implements AutoCloseable {
         return Files.exists(path) ? Math.max(0, tag.numberOf(Files.readAllBytes(path))) : 0;
     }
 
-    /** A commit was synced. */
+    /** Records that a commit was synced. */
     void set(long commit) {
         try {
             file.seek(0);
@@ -56,7 +57,7 @@ final class SyncedMark implements AutoCloseable {
         try {
             file.getFD().sync();
         } catch (IOException e) {
-            // As above.
+            // The commits are durable all the same, and an older mark is not wrong.
         }
     }
 
@@ -65,7 +66,7 @@ final class SyncedMark implements AutoCloseable {
         try {
             file.close();
         } catch (IOException e) {
-            // Nothing waits to be written.
+            // The file has no buffered bytes, so a failed close loses nothing.
         }
     }
 }

@@ -1,6 +1,6 @@
 /**
- * What the stores of roles have in common: a directory that one process holds, whose it is, how it is told whether what was
- * durable is still there, RocksDB as all of them use it, and the watch on the room that is left.
+ * The parts that the stores of all roles share: a directory that one process holds, the store's identity, the check
+ * that durable commits are still there, the RocksDB setup, and the watch on free disk space.
  */
 @NullMarked
 package io.synod.storage;

@@ -4,19 +4,19 @@ import io.synod.acceptor.AcceptorRecovery;
 import io.synod.runtime.StorageEngine;
 
 /**
- * Where an acceptor remembers. Its commits hold {@link io.synod.acceptor.AcceptorWrite}s, and may hold writes of roles
- * that share its node. It may commit on a thread of its own, one group at a time.
+ * Stores an acceptor's state. A commit holds {@link io.synod.acceptor.AcceptorWrite}s, and may hold writes of other
+ * roles of the node. The store may commit on its own thread, one group at a time.
  */
 public interface AcceptorStore extends StorageEngine, AutoCloseable {
 
     /**
-     * Opens the store and returns what was durable; called once, before the first commit.
+     * Opens the store and returns the durable state. It is called once, before the first commit.
      *
-     * @throws io.synod.runtime.StoreUnusableException if the acceptor must not start on it, or cannot
+     * @throws io.synod.runtime.StoreUnusableException if the acceptor must not or cannot start on this store
      */
     AcceptorRecovery recover();
 
-    /** Ends the commit in flight, if there is one, and lets go of everything. Also after {@link #recover} threw. */
+    /** Finishes any commit in flight and releases all resources. It may be called after {@link #recover} threw. */
     @Override
     void close();
 }

@@ -8,21 +8,21 @@ import io.synod.protocol.message.AcceptedEntry;
 import java.io.IOException;
 import java.util.List;
 
-/** What a store's thread needs of an engine. Not thread-safe, and one commit at a time. */
+/** The engine operations that an acceptor's store needs. A table is not thread-safe, and takes one commit at a time. */
 interface AcceptorTable extends AutoCloseable {
 
     /**
-     * What an engine holds.
+     * The contents of an engine.
      *
      * @param commit the number of the last commit, which {@code recovery} includes
-     * @param recovery what its commits amount to, without what was accepted
-     * @param accepted where something was accepted above the trim point
-     * @param inEarlierRejoin whether an earlier build left it in the middle of a rejoin
+     * @param recovery the state after all commits, without the accepted batches
+     * @param accepted the instances above the trim point that have an accepted batch
+     * @param inEarlierRejoin whether an earlier build left the store in the middle of a rejoin
      */
     record Loaded(long commit, AcceptorRecovery recovery, AcceptedPages accepted, boolean inEarlierRejoin) {}
 
     /**
-     * Reads and checks everything; called before the first commit of writes.
+     * Reads and checks all records. It is called before the first commit of writes.
      *
      * @throws IOException if anything cannot be read or understood
      */
@@ -32,30 +32,30 @@ interface AcceptorTable extends AutoCloseable {
      * Makes writes durable, all or none.
      *
      * @param commit the commit's number, one above the last
-     * @throws IOException if they are not known to be durable
+     * @throws IOException if the writes are not known to be durable
      */
     void commit(long commit, List<AcceptorWrite> writes) throws IOException;
 
     /**
-     * Makes it, in one commit, an empty store of another id that was told to rejoin.
+     * Empties the store in one commit, gives the store another id, and records that it was told to rejoin.
      *
      * @param commit the commit's number, one above the last
-     * @throws IOException if that is not known to be durable
+     * @throws IOException if the commit is not known to be durable
      */
     void rejoinAnew(long commit, StorageId storageId) throws IOException;
 
     /**
-     * Reads what was accepted, from an instance on, until it comes to so many bytes; at least one if there is any. May be called by
-     * another thread than the one that commits.
+     * Reads accepted entries from an instance on, until they add up to {@code bytesMax}. It returns at least one entry
+     * if there is any. A thread other than the committing thread may call it.
      *
-     * @throws IOException if it cannot be read or understood
+     * @throws IOException if an entry cannot be read or understood
      */
     List<AcceptedEntry> read(long first, int bytesMax) throws IOException;
 
-    /** Gives back the room of what is trimmed, as far as that costs little; what fails here is tried again later. */
+    /** Frees the disk space of trimmed instances where that is cheap. A failed attempt is repeated later. */
     void reclaim(long trimPoint);
 
-    /** Prepares for the end, so that the next start has less to replay. Not to be called after a commit failed. */
+    /** Prepares for closing, so that the next start replays less. It must not be called after a failed commit. */
     void settle();
 
     @Override

@@ -32,18 +32,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers in a directory, group after group, each with one sync. While the disk is slow, a thread of its own commits: the loop
- * continues meanwhile, and what comes in until the report is the next group. While it is quick, the loop commits itself, unless it
- * leads: two changes of threads take longer than what it could do meanwhile.
+ * Stores an acceptor's state in a directory, with one sync for each group of writes. While the disk is slow, the
+ * store's own thread commits: the loop continues, and the writes that arrive before the report form the next group.
+ * While the disk is quick, the loop commits, unless its proposer leads: two thread switches cost more time than the
+ * loop would gain.
  *
- * <p>After a commit that failed none is made again, and no later process opens the store (rule S2): what the system shows of
- * it may not be on the disk. A full disk is the exception, since it is found before anything is synced.
+ * <p>After a failed commit the store commits nothing more, and no later process opens it (rule S2), because the file
+ * contents that the system shows may not be on the disk. A store that failed on a full disk may be opened again, since
+ * a full disk is found before anything is synced.
  *
- * <p>{@link #recover} and {@link #close} are called by one thread, {@link #commit} by the loop's, {@link #state} by any.
+ * <p>One thread calls {@link #recover} and {@link #close}, the loop's thread calls {@link #commit}, and any thread may
+ * call {@link #state}.
  */
 public final class DurableAcceptorStore implements AcceptorStore {
 
-    /** Opens an engine; tests put another in its place. */
+    /** Opens an engine. Tests substitute their own engine. */
     @FunctionalInterface
     interface TableOpener {
         AcceptorTable open(Path directory, StoreIdentity identity) throws IOException;
@@ -52,10 +55,10 @@ public final class DurableAcceptorStore implements AcceptorStore {
     private record Group(long number, List<Write> writes) {}
 
     private static final Logger log = LoggerFactory.getLogger(DurableAcceptorStore.class);
-    /** Ends the thread; commits are numbered from 1. */
+    /** This group ends the store's thread. Real commits are numbered from 1. */
     private static final Group END = new Group(0, List.of());
     private static final long CLOSE_SECONDS_MAX = 10;
-    /** How long the loop may leave the network alone: a socket holds what comes meanwhile. */
+    /** The loop may leave the network alone for this long, because the socket buffers the arriving datagrams. */
     private static final long QUICK_NANOS_MAX = 2_000_000;
 
     private final Path path;
@@ -63,7 +66,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
     private final TableOpener opener;
     private final int proposerHere;
     private final LongSupplier nanoClock;
-    /** One commit is in flight at most; the other place is for {@link #END}. */
+    /** At most one commit is in flight; the queue's other place is for {@link #END}. */
     private final BlockingQueue<Group> handed = new ArrayBlockingQueue<>(2);
     private final Thread thread = new Thread(this::run, "paxos-storage");
     private @Nullable StoreDirectory directory;
@@ -75,20 +78,20 @@ public final class DurableAcceptorStore implements AcceptorStore {
     private long lastCommitNanos;
     private long durableBatches;
     private boolean failed;
-    /** What was handed over and waits for {@link #commitHere}. */
+    /** The group that was handed over and waits for {@link #commitHere}. */
     private @Nullable Group left;
-    /** Held during a commit on the loop. */
+    /** The loop's thread holds this lock while it commits. */
     private final ReentrantLock inUse = new ReentrantLock();
     private boolean closed;
 
     /**
-     * @param path the store's directory; made when it is missing
+     * @param path the store's directory, which is created if it is missing
      * @param cluster the cluster's name
      * @param acceptorId the acceptor's id
-     * @param storageId the storage id of a new store; an existing one keeps its own
-     * @param random draws what a new store is marked with
-     * @param proposerHere the id of the proposer that the same loop drives, which must not wait for a disk while it leads; -1 for
-     *        none
+     * @param storageId the storage id of a new store; an existing store keeps its id
+     * @param random draws the commit tag of a new store
+     * @param proposerHere the id of the proposer on the same loop, which must not wait for a disk while it leads; -1 if
+     *     there is none
      */
     public DurableAcceptorStore(Path path, String cluster, int acceptorId, StorageId storageId,
             RandomGenerator random, int proposerHere) {
@@ -136,7 +139,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
         AcceptorTable.Loaded loaded = engine.load();
         opened.requireAllRecovered(loaded.commit(), reached, marks);
         if (loaded.inEarlierRejoin()) {
-            // To the others that is the same store lost once more, which their quorums bear.
+            // The other acceptors see the same store lost once more, which their quorums tolerate.
             log.info("An earlier version left the store in {} in the middle of a rejoin: it rejoins anew, as {}", path,
                     fresh.storageId());
             engine.rejoinAnew(loaded.commit() + 1, fresh.storageId());
@@ -169,7 +172,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
         }
         for (int i = 0; i < writes.size(); i++) {
             boolean quick = switch (writes.get(i)) {
-                case AcceptorWrite.TrimAdvanced _ -> false; // files are deleted after it
+                case AcceptorWrite.TrimAdvanced _ -> false; // Files are deleted after a trim.
                 case AcceptorWrite.BatchAccepted accepted -> accepted.ballot().proposerId() != proposerHere;
                 default -> true;
             };
@@ -229,14 +232,14 @@ public final class DurableAcceptorStore implements AcceptorStore {
                 Objects.requireNonNull(batches).durable(durableBatches);
             }
         } catch (IOException | RuntimeException | Error e) {
-            // Whatever it is: the loop must be told, and the commit is not known to be durable.
+            // After any failure the commit is not known to be durable, and the loop must be told.
             fail(e);
             loop.commitFailed(group.number(), e);
             return;
         }
         boolean trimmed = reachedSoFar.trimPoint() > before;
         if (trimmed) {
-            lastCommitNanos = Long.MAX_VALUE; // has the next group wait until files are deleted
+            lastCommitNanos = Long.MAX_VALUE; // The next group waits until the files are deleted.
         }
         loop.committed(group.number());
         if (trimmed) {
@@ -244,7 +247,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
         }
     }
 
-    /** Returns the acceptor's writes of a group, checked: what is monotone must be so before it is on the disk. */
+    /** Returns the acceptor's writes of a group, and checks before the commit that no monotonic value falls. */
     private static List<AcceptorWrite> own(List<Write> writes, AcceptorProgress progress) {
         List<AcceptorWrite> own = new ArrayList<>(writes.size());
         for (int i = 0; i < writes.size(); i++) {
@@ -283,7 +286,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
         try {
             return StoreDirectory.freeBytes(path);
         } catch (IOException e) {
-            // Nothing can be written there.
+            // Nothing can be written to a disk whose free space cannot be read.
             return 0;
         }
     }
@@ -291,7 +294,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
     @Override
     public void close() {
         if (!endCommits()) {
-            // A disk that does not answer: the process ends without it.
+            // The disk does not answer, so the process ends without closing the engine.
             return;
         }
         if (table != null && !failed) {
@@ -313,7 +316,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
         }
     }
 
-    /** Returns whether nothing is committed any more. */
+    /** Stops committing, and returns whether all commits have ended. */
     private boolean endCommits() {
         try {
             if (!inUse.tryLock(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {

@@ -9,8 +9,8 @@ import io.synod.runtime.StorageState;
 import java.util.List;
 
 /**
- * Remembers nothing beyond the process: each start is a new store of a new id, so an acceptor that restarts stays out of
- * a log that it had voted in (rule S10).
+ * Keeps nothing beyond the process. Each start makes a new store with a new id, so a restarted acceptor stays out of a
+ * log in which it had voted (rule S10).
  */
 public final class MemoryAcceptorStore implements AcceptorStore {
 

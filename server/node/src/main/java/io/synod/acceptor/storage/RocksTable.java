@@ -23,19 +23,19 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /**
- * An acceptor's state in RocksDB: a column family with a record for each accepted instance, and one with the rest ({@link
- * StateRecords}).
+ * Keeps an acceptor's state in RocksDB. One column family has a record for each accepted instance, and another has the
+ * rest of the state ({@link StateRecords}).
  */
 final class RocksTable implements AcceptorTable {
 
     private static final byte[] ACCEPTED = {'a', 'c', 'c', 'e', 'p', 't', 'e', 'd'};
     private static final int VALUE_BUFFER_BYTES = 1 << 16;
     /**
-     * Batches are read back many together, and there may be as many as fit on the disk. Most are trimmed while they are in memory, and
-     * never go to a sorted file: learners ask for a trim every 32 MB.
+     * Blocks are large because batches are read back many at a time and may fill the disk. Most batches are trimmed in
+     * memory and never reach a sorted file, since learners ask for a trim every 32 MB.
      */
     private static final RocksEngine.Sizes SIZES = new RocksEngine.Sizes(64 << 10, 48 << 20, 2);
-    /** With less in memory a trim lets it stay there. */
+    /** A trim flushes the memtable only if the memtable holds at least this many bytes. */
     private static final long FLUSH_BYTES_MIN = 16 << 20;
     private static final int READ_AHEAD_BYTES = 2 << 20;
 
@@ -57,12 +57,12 @@ final class RocksTable implements AcceptorTable {
         accepted = engine.family(1);
     }
 
-    /** Makes an empty engine that knows whose it is. */
+    /** Creates an empty engine that records the store's identity. */
     static void make(Path directory, StoreIdentity identity) throws IOException {
         RocksEngine.make(directory, identity, ACCEPTED);
     }
 
-    /** Opens an engine that is there. */
+    /** Opens an existing engine. */
     static RocksTable open(Path directory, StoreIdentity identity) throws IOException {
         return new RocksTable(identity, RocksEngine.open(directory, identity, SIZES, ACCEPTED));
     }
@@ -112,7 +112,7 @@ final class RocksTable implements AcceptorTable {
         }
     }
 
-    /** Looks at every instance, of which the engine checks all bytes, and copies only the ballots. */
+    /** Visits every instance, so that the engine checks all bytes, but copies only the ballots. */
     private static void check(RocksIterator iterator, AcceptorRecovery recovery, AcceptedPages pages)
             throws IOException {
         ByteBuffer instanceBytes = ByteBuffer.allocateDirect(Long.BYTES);
@@ -211,7 +211,7 @@ final class RocksTable implements AcceptorTable {
             db.deleteFilesInRanges(accepted, List.of(instanceKey(0), instanceKey(trimPoint + 1)), false);
             engine.flushIfLarge(accepted, FLUSH_BYTES_MIN);
         } catch (RocksDBException e) {
-            // The range is deleted already: compaction gives the room back, if later.
+            // The range is already deleted, so compaction frees the space later.
         }
     }
 

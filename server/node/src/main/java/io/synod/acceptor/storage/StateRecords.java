@@ -21,7 +21,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of a store, big-endian, and what they amount to when they are read back.
+ * Encodes the records of a store, big-endian, and rebuilds the acceptor's state from them. Sizes are in bytes.
  *
  * <table>
  * <caption>Records</caption>
@@ -30,13 +30,13 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>{@code commit}</td><td>tag and number of the last commit ({@link CommitTag#mark})</td></tr>
  * <tr><td>{@code promised}</td><td>the highest ballot promised or accepted at: round 8, proposer 4, incarnation 8</td></tr>
  * <tr><td>{@code log}</td><td>the log that was formed or joined, 8</td></tr>
- * <tr><td>{@code renewed}</td><td>once it was told to rejoin, the storage id, which counts instead of the identity's: generation 8,
+ * <tr><td>{@code renewed}</td><td>the storage id that replaces the identity's after an order to rejoin: generation 8,
  * random 8</td></tr>
- * <tr><td>{@code admitted}</td><td>only from earlier builds: others admitted it to their rejoin; a ballot 20, a log 8</td></tr>
- * <tr><td>{@code watermark}</td><td>an instance up to which all is decided, 8</td></tr>
- * <tr><td>{@code memberships}</td><td>who belongs to the cluster ({@link MembershipBytes})</td></tr>
+ * <tr><td>{@code admitted}</td><td>only from earlier builds: the rejoin was admitted; a ballot 20, a log 8</td></tr>
+ * <tr><td>{@code watermark}</td><td>an instance up to which the log is decided, 8</td></tr>
+ * <tr><td>{@code memberships}</td><td>the cluster's members ({@link MembershipBytes})</td></tr>
  * <tr><td>{@code trim}</td><td>the trim point, 8</td></tr>
- * <tr><td>{@code noted/} and an acceptor's id, 4</td><td>its storage id: generation 8, random 8</td></tr>
+ * <tr><td>{@code noted/} and an acceptor's id, 4</td><td>that acceptor's storage id: generation 8, random 8</td></tr>
  * <tr><td>(of the other column family) instance, 8</td><td>ballot 20, value</td></tr>
  * </table>
  */
@@ -168,7 +168,7 @@ final class StateRecords {
         return commit;
     }
 
-    /** Returns what was read, without what was accepted. */
+    /** Returns the state that was read, without the accepted batches. */
     AcceptorRecovery recovery(StorageId ownStorageId) {
         StorageId storageId = renewed.isKnown() ? renewed : ownStorageId;
         return new AcceptorRecovery(storageId, noted, logId, promised, trimPoint, List.of(),
@@ -177,20 +177,21 @@ final class StateRecords {
     }
 
     /**
-     * Returns whether an earlier build began to rejoin with this store, under a storage id of a later generation, and did
-     * not complete that. The members that formed the log would count such a store, though it lacks what they decided.
+     * Returns whether an earlier build began to rejoin with this store, under a storage id of a later generation, and
+     * did not complete the rejoin. The members that formed the log would count such a store, though it lacks their
+     * decisions.
      */
     boolean isInEarlierRejoin() {
         return renewed.generation() > 1 && !(logId.isKnown() && (admitted || areFirstMembersDone()));
     }
 
-    /** Whether a change of members has named the store instead, and all that the first members decided is trimmed. */
+    /** Returns whether a change of members has named the store, and all instances of the first members are trimmed. */
     private boolean areFirstMembersDone() {
         Memberships known = memberships;
         return known != null && (known.number() > 2 || known.number() == 2 && trimPoint >= known.start() - 1);
     }
 
-    /** Returns the keys of all records of the state but the identity and the last commit. */
+    /** Returns the keys of all state records except the identity and the last commit. */
     List<byte[]> keys() {
         List<byte[]> keys = new ArrayList<>(List.of(PROMISED, LOG, TRIM, WATERMARK, MEMBERSHIPS, RENEWED, ADMITTED));
         for (int acceptorId = 0; acceptorId < noted.size(); acceptorId++) {

@@ -7,7 +7,7 @@ import io.synod.protocol.message.AcceptedEntry;
 import java.io.IOException;
 import java.util.List;
 
-/** What the role reads back from a store's engine, on its own thread, while the store's commits. */
+/** Lets the acceptor read batches from the engine on the loop's thread, while the store's thread commits. */
 final class TableBatches implements StoredBatches {
 
     private final AcceptorTable table;
@@ -30,7 +30,7 @@ final class TableBatches implements StoredBatches {
         return durable;
     }
 
-    /** So many batches are durable now, counted from the start. */
+    /** Sets the number of batches that have become durable since the start. */
     void durable(long batches) {
         durable = batches;
     }
@@ -47,7 +47,7 @@ final class TableBatches implements StoredBatches {
         }
     }
 
-    /** Waits for a reader, and lets no other in: the engine may be closed then. */
+    /** Waits for a running read and refuses later reads, so that the engine can be closed. */
     synchronized void close() {
         closed = true;
     }

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/** Measures how long each commit of a store takes, from when it is handed over until it is reported durable. */
+/** Measures the time from handing a commit to a store until the store reports the commit durable. */
 public final class TimedAcceptorStore implements AcceptorStore {
 
     private final AcceptorStore store;
     private final LongSupplier nanoClock;
     private final LongConsumer commitNanos;
-    /** One commit is in flight at a time. */
+    /** One field is enough, since only one commit is in flight at a time. */
     private volatile long handedOverNanos;
 
     /**
-     * @param commitNanos is given each commit's time; called on the thread that reports it
+     * @param commitNanos receives each commit's duration, on the thread that reports the commit
      */
     public TimedAcceptorStore(AcceptorStore store, LongSupplier nanoClock, LongConsumer commitNanos) {
         this.store = store;

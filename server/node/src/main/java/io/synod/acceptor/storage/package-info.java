@@ -1,6 +1,6 @@
 /**
- * The acceptor's durable store: a directory that belongs to one acceptor, and a RocksDB in it. What the store promises
- * beyond the engine (a damaged one is refused, never cut short; a failed one never opened again) is done here.
+ * The acceptor's durable store: a RocksDB in a directory that belongs to one acceptor. This package adds two guarantees
+ * to the engine: a damaged store is refused, never cut short, and a failed store is never opened again.
  */
 @NullMarked
 package io.synod.acceptor.storage;

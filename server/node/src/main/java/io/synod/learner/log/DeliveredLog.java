@@ -19,28 +19,28 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The delivered log as applications read it: the newest instances in memory, bounded in number and bytes, and before them what
- * the learner's store keeps. The loop's thread writes; any number of threads read, each at its own position, and wait for more.
- * The writer takes no lock and never waits: an instance is published by a release store, and of the readers that wait it wakes
- * one, which wakes the others.
+ * The delivered log as applications read it. The newest instances are in memory, bounded in number and bytes, and older
+ * instances come from the learner's store. The loop's thread writes; any number of threads read, each at its own
+ * position, and wait for more. The writer takes no lock and never waits: it publishes an instance by a release store
+ * and wakes one waiting reader, which wakes the other readers.
  */
 public final class DeliveredLog {
 
     /** Takes the values that {@link DeliveredLog#read} finds. */
     @FunctionalInterface
     public interface ValueConsumer {
-        /** Called once for each value, in order; the value shares its batch's array. */
+        /** Takes one value. Values come in order, and each value shares its batch's array. */
         void accept(long instance, int index, SessionId session, long number, Bytes value);
     }
 
-    /** About what an instance and a run need in memory beside the bytes of the batch. */
+    /** The approximate memory that an instance and a run need beside the bytes of the batch. */
     private static final int INSTANCE_OVERHEAD_BYTES = 160;
 
     private static final int RUN_OVERHEAD_BYTES = 64;
 
-    /** How many instances are looked at in one read. */
+    /** One read examines at most this many instances. */
     static final int INSTANCES_A_READ = 8_192;
-    /** With so many bytes of instances looked at, a read is over. */
+    /** A read ends once it has examined this many bytes of instances. */
     static final long BYTES_A_READ = 16L << 20;
 
     private final AtomicReferenceArray<@Nullable Delivered> ring;
@@ -50,7 +50,7 @@ public final class DeliveredLog {
     private final Checkpoints checkpoints;
     private final ConcurrentLinkedQueue<Thread> waiting = new ConcurrentLinkedQueue<>();
 
-    /** Only the loop's thread uses it. */
+    /** Only the loop's thread uses this count. */
     private long bytes;
 
     private volatile LogId logId = LogId.UNKNOWN;
@@ -58,7 +58,7 @@ public final class DeliveredLog {
     private volatile long first;
     private volatile long last;
     private volatile long retainedBytes;
-    /** Nothing before it is retained, whatever the store still has. */
+    /** No instance before this one is retained, even if the store still has it. */
     private volatile long floor;
     private volatile @Nullable String stopped;
     private volatile @Nullable String noMember;
@@ -67,7 +67,7 @@ public final class DeliveredLog {
     private volatile @Nullable Continuation continuation;
     private volatile boolean closing;
 
-    /** A log that is only in memory. */
+    /** Creates a log that is only in memory. */
     public DeliveredLog(int instancesMax, long bytesMax) {
         this(instancesMax, bytesMax, new MemoryLearnerStore(StorageId.UNKNOWN), Checkpoints.NONE);
     }
@@ -75,8 +75,8 @@ public final class DeliveredLog {
     /**
      * @param instancesMax how many instances are in memory at most; rounded up to a power of two
      * @param bytesMax how many bytes are in memory at most, the newest instance aside
-     * @param store has what is not in memory; what is appended follows on what it has recovered
-     * @param checkpoints of which who asks for what is gone is told the newest
+     * @param store keeps the instances that are not in memory; appends continue after its recovered log
+     * @param checkpoints supplies the newest checkpoint, which is named to a reader whose position is gone
      */
     public DeliveredLog(int instancesMax, long bytesMax, LearnerStore store, Checkpoints checkpoints) {
         int capacity = instancesMax < 2 ? 2 : Integer.highestOneBit(instancesMax - 1) << 1;
@@ -115,7 +115,7 @@ public final class DeliveredLog {
         wakeOne();
     }
 
-    /** Continues after a snapshot of a peer: what was before is not retained any more. Only the loop's thread calls it. */
+    /** Continues after a peer's snapshot and drops all earlier instances. Only the loop's thread calls it. */
     public void restore(LearnerSnapshot snapshot) {
         floor = snapshot.instance() + 1;
         store.restore(snapshot);
@@ -130,7 +130,7 @@ public final class DeliveredLog {
     private void dropFirst() {
         long dropped = first;
         Delivered oldest = ring.getPlain((int) (dropped & mask));
-        // Readers see that it is gone before they could find its place empty.
+        // Readers must see that the instance is gone before they can find its slot empty.
         first = dropped + 1;
         ring.setRelease((int) (dropped & mask), null);
         bytes -= oldest == null ? 0 : weight(oldest);
@@ -142,7 +142,7 @@ public final class DeliveredLog {
         List<Run> runs = delivered.runs();
         for (int i = 0; i < runs.size(); i++) {
             Bytes body = runs.get(i).body();
-            // What was held came with an earlier batch, and has an array of its own.
+            // A run that was held back came with an earlier batch, so it has its own array.
             weight += RUN_OVERHEAD_BYTES + (body.sharesArrayWith(delivered.batch()) ? 0 : body.length());
         }
         return weight;
@@ -151,8 +151,8 @@ public final class DeliveredLog {
     /**
      * Says that nothing more will be delivered.
      *
-     * @param reason why
-     * @param isSuspect whether what was delivered may be wrong
+     * @param reason why deliveries have stopped
+     * @param isSuspect whether the delivered values may be wrong
      */
     public void stop(String reason, boolean isSuspect) {
         suspect = isSuspect;
@@ -161,62 +161,61 @@ public final class DeliveredLog {
     }
 
     /**
-     * Says that the learner is no member, so that readers are told what they are told of one that has stopped; or that it is
-     * one again.
+     * Records whether the learner is a member. Readers see a learner that is no member as stopped.
      *
-     * @param why in words, that it is none; null if it is one
+     * @param why why the learner is no member, in words; null if it is a member
      */
     public void noMember(@Nullable String why) {
         noMember = why;
         wakeOne();
     }
 
-    /** Whether the learner belongs to the cluster, as far as it knows. */
+    /** Returns whether the learner belongs to the cluster, as far as the learner knows. */
     public boolean isMember() {
         return noMember == null;
     }
 
     /**
-     * Says that nothing is delivered for now, or that deliveries go on.
+     * Pauses or resumes deliveries.
      *
-     * @param reason why nothing is delivered; null if they go on
+     * @param reason why deliveries pause; null to resume them
      */
     public void pause(@Nullable String reason) {
         paused = reason;
     }
 
-    /** Nobody is to wait here any more, since the service is about to end; the learner itself is well. */
+    /** Ends all waits because the service is about to end. This does not mean that the learner has failed. */
     public void close() {
         closing = true;
         wakeOne();
     }
 
-    /** The log, or {@link LogId#UNKNOWN} while nobody has named it. */
+    /** Returns the log's id, or {@link LogId#UNKNOWN} while the log has not been named. */
     public LogId logId() {
         return logId;
     }
 
-    /** Says what this log took over from former ones, whose positions are good here as far as that goes. */
+    /** Sets the parts of former logs that this log took over. Positions within those parts are valid here. */
     public void takesOver(@Nullable Continuation former) {
         continuation = former;
     }
 
-    /** Whether it still goes by the name of a log that has ended, since no acceptor has named the new one yet. */
+    /** Returns whether this log still has the id of an ended log, since no acceptor has named the new log yet. */
     public boolean hasFormerName() {
         Continuation former = continuation;
         return former != null && former.ends(logId);
     }
 
-    /** Returns what a new log takes over that goes on after an instance of this one. */
+    /** Returns the continuation for a new log that takes this log over up to an instance. */
     public Continuation continuedAfter(long instance) {
         return Continuation.of(logId, instance, continuation);
     }
 
     /**
-     * Returns whether a log named by someone outside is another than this. While one of the two is not known, it is not:
-     * before a log is formed nothing can have been read of it.
+     * Returns whether the log that a caller names differs from this log. The answer is false while either id is
+     * unknown, because nobody can have read a log before it is formed.
      *
-     * @param position what was read of that log ends before it
+     * @param position the caller has read the named log up to, but not including, this position
      */
     public boolean isOther(@Nullable String named, LogPosition position) {
         LogId known = logId;
@@ -227,7 +226,7 @@ public final class DeliveredLog {
                         || !former.includes(named, position.instance() + (position.index() > 0 ? 1 : 0)));
     }
 
-    /** The first instance that is retained; above {@link #last} while there is none. */
+    /** Returns the first retained instance, which is above {@link #last} while no instance is retained. */
     public long first() {
         return Math.max(floor, Math.min(store.first(), first));
     }
@@ -237,22 +236,22 @@ public final class DeliveredLog {
         return last;
     }
 
-    /** About how many bytes are in memory. */
+    /** Returns the approximate number of bytes in memory. */
     public long retainedBytes() {
         return retainedBytes;
     }
 
-    /** Why nothing more will be delivered; null as long as more may be. */
+    /** Returns why deliveries have stopped; null while more deliveries may follow. */
     public @Nullable String stopped() {
         return stopped == null ? noMember : stopped;
     }
 
-    /** Why nothing is delivered for now, though more will be; null while deliveries go on. */
+    /** Returns why deliveries are paused; null while they go on. */
     public @Nullable String paused() {
         return paused;
     }
 
-    /** Whether what was delivered may be wrong, so that nobody should take it over. */
+    /** Returns whether the delivered values may be wrong, in which case no peer should take them over. */
     public boolean isSuspect() {
         return suspect;
     }
@@ -275,8 +274,8 @@ public final class DeliveredLog {
     }
 
     /**
-     * Returns the next instance of those that are read in one go; null where they end, which is also where one is not retained or
-     * not readable: who has got something already finds that out by the next read.
+     * Returns the next instance of a read, or null to end the read. If the read already has values, a dropped or
+     * damaged instance also ends it, and the reader gets the exception from its next read.
      */
     private @Nullable Delivered following(long instance, boolean gotSome) {
         if (!gotSome) {
@@ -299,15 +298,16 @@ public final class DeliveredLog {
     }
 
     /**
-     * Reads values from a position on, until a bound is met or nothing more has been delivered. No more is looked at than
-     * {@value #INSTANCES_A_READ} instances, or {@value #BYTES_A_READ} bytes of them, whether they deliver anything or not.
+     * Reads values from a position on, until a bound is met or the log ends. A read examines at most
+     * {@value #INSTANCES_A_READ} instances or {@value #BYTES_A_READ} bytes of instances, whether they deliver values or
+     * not.
      *
      * @param valuesMax how many values are read at most
-     * @param readBytesMax no further value is read when those before have this many bytes
-     * @return where to continue
-     * @throws PositionGoneException if the position is not retained any more; what goes while it is read is found out by
-     *     the next read
-     * @throws RecordDamagedException if the position cannot be read any more; the same holds
+     * @param readBytesMax the read ends once its values add up to this many bytes
+     * @return the position at which the next read continues
+     * @throws PositionGoneException if the position is not retained any more; the next read reports an instance that is
+     *     dropped during this read
+     * @throws RecordDamagedException if the position cannot be read any more; the next read reports damage further on
      */
     public LogPosition read(LogPosition from, int valuesMax, long readBytesMax, ValueConsumer consumer) {
         long instance = from.instance();
@@ -349,7 +349,8 @@ public final class DeliveredLog {
     /**
      * Waits until an instance was delivered.
      *
-     * @return whether it was; false when the time is over, the learner stopped or the service is about to end
+     * @return whether the instance was delivered; false if the time is over, the learner stopped or the service is
+     *     about to end
      */
     public boolean await(long instance, long timeoutNanos) throws InterruptedException {
         long deadline = System.nanoTime() + timeoutNanos;
@@ -360,7 +361,7 @@ public final class DeliveredLog {
                 return false;
             }
             waiting.add(reader);
-            // Looked at again after it is known to wait: what was appended in between woke nobody.
+            // The reader checks again once it is queued, because an append just before that woke nobody.
             if (last < instance && !isOver()) {
                 LockSupport.parkNanos(this, left);
             }
@@ -385,7 +386,7 @@ public final class DeliveredLog {
         }
     }
 
-    /** Called by a reader that was taken out of those that wait: it passes on that there is something new. */
+    /** Wakes all waiting readers. A reader calls it after another thread took that reader out of the queue. */
     private void wakeAll() {
         for (Thread reader = waiting.poll(); reader != null; reader = waiting.poll()) {
             LockSupport.unpark(reader);

@@ -3,14 +3,14 @@ package io.synod.learner.log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place in the delivered log: the value of this index, or the first one after it that exists.
+ * A place in the delivered log. It stands for the value at this index, or else for the next value that exists.
  *
  * @param instance the instance, from 1
  * @param index the index among the values delivered at the instance, from 0
  */
 public record LogPosition(long instance, int index) {
 
-    /** How a position is written. */
+    /** Describes the syntax of a position. */
     public static final String ALLOWED =
             "an instance from 1, or an instance, a colon and an index, such as 42 or 42:7";
 
@@ -20,7 +20,7 @@ public record LogPosition(long instance, int index) {
         }
     }
 
-    /** Where an instance begins. */
+    /** Returns the position at which an instance begins. */
     public static LogPosition atStartOf(long instance) {
         return new LogPosition(instance, 0);
     }
@@ -37,7 +37,7 @@ public record LogPosition(long instance, int index) {
         }
     }
 
-    /** As {@link #parse} reads it. */
+    /** Returns the position in the form that {@link #parse} reads. */
     @Override
     public String toString() {
         return instance + ":" + index;

@@ -16,20 +16,20 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wakes those who follow the delivered log. One thread waits for the log on behalf of all: however many follow, the loop
- * wakes one. It also reads what is new once for all those who want only one session's values, so that a thousand
- * idle ones cost what one costs.
+ * Wakes the followers of the delivered log. One thread waits for the log on behalf of all followers, so the loop wakes
+ * only that thread. The thread also scans new values once for all followers of single sessions, so that a thousand idle
+ * followers cost as much as one.
  *
- * <p>After a round of wake-ups it rests for a while that grows with their number. Without that, a hundred followers of a
- * busy log would be woken for each instance, and each would send a datagram's worth of a frame at a time.
+ * <p>After a round of wake-ups the thread rests for a time that grows with their number. Without the rest, a hundred
+ * followers of a busy log would wake for each instance, and each would send a frame of only a datagram's size.
  */
 public final class LogWatch implements AutoCloseable {
 
-    /** The rest after a round, for each follower woken: about what waking it and one small send cost. */
+    /** The rest grows by this much for each woken follower: about the cost of a wake-up and one small send. */
     private static final long REST_NANOS_EACH = TimeUnit.MICROSECONDS.toNanos(50);
 
     private static final long REST_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
-    /** A single follower is woken at once. */
+    /** The thread does not rest after waking fewer followers than this, so a single follower is woken at once. */
     private static final int REST_FROM_FOLLOWERS = 4;
 
     private static final long AWAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -38,14 +38,14 @@ public final class LogWatch implements AutoCloseable {
 
     private final DeliveredLog log;
     private final ReentrantLock lock = new ReentrantLock();
-    /** Those who want every value and have none to read, by the instance that they wait for; under the lock. */
+    /** The idle followers of all values, ordered by the instance that they wait for. The lock guards this queue. */
     private final PriorityQueue<Follower> waiting =
             new PriorityQueue<>(Comparator.comparingLong((Follower follower) -> follower.wanted));
-    /** Those who want only one session's values; under the lock. */
+    /** The followers that want only one session's values. The lock guards this map. */
     private final Map<SessionId, Set<Follower>> bySession = new HashMap<>();
     private final Thread thread;
 
-    /** Up to where values were looked at for {@link #bySession}; under the lock. */
+    /** The position up to which the log was scanned for {@link #bySession}. The lock guards it. */
     private LogPosition scanned = LogPosition.atStartOf(1);
 
     private volatile boolean closed;
@@ -56,14 +56,14 @@ public final class LogWatch implements AutoCloseable {
         thread.start();
     }
 
-    /** One who follows the log. One thread waits; {@link #release} may be called by any. */
+    /** A follower of the log. One thread waits on it, and any thread may call {@link #release}. */
     public final class Follower implements AutoCloseable {
 
         private final @Nullable SessionId only;
         private final AtomicLong found = new AtomicLong();
         private volatile @Nullable Thread waiter;
         private volatile boolean released;
-        /** Under the lock, while it waits. */
+        /** The instance that the queued follower waits for. The lock guards it. */
         private long wanted;
 
         private Follower(@Nullable SessionId only) {
@@ -71,11 +71,11 @@ public final class LogWatch implements AutoCloseable {
         }
 
         /**
-         * Waits until something may be there to read. Before it is called, all that was delivered must have been read.
+         * Waits until there may be a value to read. The caller must first have read all delivered values.
          *
-         * @param from where to read on
-         * @return where to read on now: {@code from}, or a later position if nothing in between is for this follower; null if
-         *     the time is over, the follower was released, or the log ended
+         * @param from the position of the follower's next read
+         * @return the position to read from: {@code from}, or a later position if no value in between is for this
+         *     follower; null if the time is over, the follower was released, or the log ended
          */
         @Nullable
         public LogPosition await(LogPosition from, long timeoutNanos) throws InterruptedException {
@@ -112,7 +112,7 @@ public final class LogWatch implements AutoCloseable {
             } finally {
                 lock.unlock();
             }
-            // What was delivered before it stood in the queue wakes nobody.
+            // An instance that was delivered before the follower was queued does not wake the follower.
             if (log.last() >= instance) {
                 dequeue();
                 found.set(instance);
@@ -139,7 +139,7 @@ public final class LogWatch implements AutoCloseable {
             LockSupport.unpark(waiter);
         }
 
-        /** Nothing is to be waited for any more. */
+        /** Ends the follower's current wait and all later waits. */
         public void release() {
             released = true;
             LockSupport.unpark(waiter);
@@ -149,7 +149,7 @@ public final class LogWatch implements AutoCloseable {
             return released || closed;
         }
 
-        /** The follower is gone. */
+        /** Removes the follower from the watch. */
         @Override
         public void close() {
             if (only == null) {
@@ -169,7 +169,7 @@ public final class LogWatch implements AutoCloseable {
     }
 
     /**
-     * Begins to follow.
+     * Registers a new follower.
      *
      * @param only the session whose values are wanted, or null for all
      */
@@ -190,7 +190,7 @@ public final class LogWatch implements AutoCloseable {
         return follower;
     }
 
-    /** Nobody is to wait any more. */
+    /** Ends the watch's thread and the waits of all followers. */
     @Override
     public void close() {
         closed = true;
@@ -199,7 +199,7 @@ public final class LogWatch implements AutoCloseable {
     }
 
     /** Lets other readers have their turn: a virtual thread that never waits would keep its place on a processor. */
-    @SuppressWarnings("ThreadPriorityCheck") // virtual threads are not preempted, which is the very case for yielding
+    @SuppressWarnings("ThreadPriorityCheck") // Virtual threads are not preempted, so they must yield.
     public static void letOthersRead() {
         Thread.yield();
     }
@@ -240,7 +240,7 @@ public final class LogWatch implements AutoCloseable {
         }
     }
 
-    /** Wakes those whose instance was delivered; returns how many. */
+    /** Wakes the followers whose instance was delivered, and returns their number. */
     private int wakeReached(long last) {
         int woken = 0;
         lock.lock();
@@ -256,7 +256,7 @@ public final class LogWatch implements AutoCloseable {
         return woken;
     }
 
-    /** Looks at values that nobody has looked at for those who want one session's; returns how many were woken. */
+    /** Scans new values for the followers of single sessions, and returns how many followers it woke. */
     private int lookForSessions(long last) {
         int woken = 0;
         lock.lock();
@@ -280,7 +280,7 @@ public final class LogWatch implements AutoCloseable {
         return woken;
     }
 
-    /** Somebody's values may have gone unseen: each finds out for itself. */
+    /** Wakes all followers of single sessions, because the scan may have missed their values. */
     private int wakeAllOfSessions(long instance) {
         int woken = 0;
         for (Set<Follower> followers : bySession.values()) {

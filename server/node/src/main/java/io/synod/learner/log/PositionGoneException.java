@@ -3,7 +3,7 @@ package io.synod.learner.log;
 import io.synod.learner.storage.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
-/** What stood at a position of the delivered log is not retained any more (rule S12). */
+/** Reports that a position of the delivered log is not retained any more (rule S12). */
 public final class PositionGoneException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

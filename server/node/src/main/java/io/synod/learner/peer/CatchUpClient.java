@@ -31,9 +31,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes from other learners what acceptors have trimmed, on a thread of its own: the log from where this learner is, or, where
- * no peer has that any more, the earliest snapshot of a peer and the log after it (rule M23). It continues until this learner is close to the present, and
- * leaves the rest to the acceptors. Whom it fails with it asks again when it has asked the others.
+ * Fetches from other learners, on its own thread, the instances that acceptors have trimmed. It takes the log from this
+ * learner's position on; if no peer has that part any more, it takes a peer's earliest snapshot and the log after it
+ * (rule M23). It continues until this learner is close to the present, and leaves the rest to the acceptors. A peer
+ * that fails is asked again after the other peers.
  */
 public final class CatchUpClient {
 
@@ -41,7 +42,7 @@ public final class CatchUpClient {
     private static final long LOOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
     private static final long ROOM_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** As close to the present, acceptors give the rest: they keep more than that. */
+    /** Within this distance of the present the acceptors supply the rest, since they keep more instances. */
     private static final long NEAR_INSTANCES = 2_048;
 
     private final Learner learner;
@@ -49,7 +50,7 @@ public final class CatchUpClient {
     private final Supplier<List<URI>> addresses;
     private final Function<URI, PeerSource> sourceAt;
     private final Map<URI, PeerSource> sources = new HashMap<>();
-    /** Who is asked now; belongs to this client's thread. */
+    /** The peers that are being asked. Only this client's thread uses the list. */
     private List<PeerSource> peers = List.of();
     private final Checkpoints checkpoints;
     private volatile @Nullable Thread thread;
@@ -60,11 +61,11 @@ public final class CatchUpClient {
     private boolean failureTold;
 
     /**
-     * @param addresses says where the HTTP of other learners is; asked again and again, since members change
-     * @param calls how they are called
-     * @param checkpoints where those of a peer are copied to
-     * @param seals opens what they answer
-     * @param membership says whose log may be taken
+     * @param addresses supplies the HTTP addresses of other learners; it is asked repeatedly, since members change
+     * @param calls how the peers are called
+     * @param checkpoints receives copies of the peers' checkpoints
+     * @param seals opens the peers' answers
+     * @param membership decides whether a peer's log may be taken
      */
     public CatchUpClient(Learner learner, EventLoop loop, Supplier<List<URI>> addresses, ServiceCalls calls,
             Checkpoints checkpoints, PeerSeals seals, PeerMembership membership) {
@@ -75,7 +76,7 @@ public final class CatchUpClient {
         this.sourceAt = peer -> new PeerSource(peer, calls, seals, membership);
     }
 
-    /** The learner needs a peer. Called on the loop's thread. */
+    /** Signals that the learner needs a peer. The loop's thread calls it. */
     public void need() {
         needed = true;
         LockSupport.unpark(thread);
@@ -89,7 +90,7 @@ public final class CatchUpClient {
         started.start();
     }
 
-    /** Ends the thread, and waits a second for that, so that the thread writes no checkpoint after its node is closed. */
+    /** Ends the thread and waits up to a second for it, so that it writes no checkpoint after the node is closed. */
     public void stop() {
         running = false;
         Thread ending = thread;
@@ -181,9 +182,10 @@ public final class CatchUpClient {
     }
 
     /**
-     * Takes what each peer gives of the log; returns whether that led further.
+     * Takes as much of the log as each peer gives, and returns whether the learner advanced.
      *
-     * @param lacking gets the peers that say that they have not what is needed next: one that cannot be asked yet may have it
+     * @param lacking collects the peers that say that they lack the next instance; a peer that cannot be reached yet is
+     *     left out, since it may have the instance
      */
     private boolean takeLog(List<PeerSource> lacking) throws InterruptedException {
         long from = progress().next();
@@ -212,12 +214,12 @@ public final class CatchUpClient {
         }
     }
 
-    /** Takes a snapshot of a peer that has not the log from here on, if nobody gives that. */
+    /** Restores a snapshot from one of the peers that lack the next instance, if the learner still needs a peer. */
     private boolean restore(List<PeerSource> lacking, int restored) throws InterruptedException {
         CatchUpProgress now = progress();
         List<Offer> offers = now.needsPeer() ? SnapshotOffers.of(lacking, now.next()) : List.of();
         while (!offers.isEmpty()) {
-            // What is kept only in memory is the newest part of the log.
+            // A learner in memory keeps only the newest part of the log, so it takes the newest snapshot.
             Offer chosen = checkpoints.store() == null ? offers.getLast() : SnapshotOffers.choose(offers, restored);
             if (restore(chosen)) {
                 return true;
@@ -247,7 +249,7 @@ public final class CatchUpClient {
     /** A checkpoint that a peer has. */
     private record Held(PeerSource peer, PeerSource.Beginning beginning) {}
 
-    /** Applications find their newest checkpoints here too, whichever peer has them: the log continues from each. */
+    /** Copies each application's newest checkpoint from any peer that has it, if the log here continues from it. */
     private void copyCheckpoints(LearnerSnapshot taken) throws InterruptedException {
         CheckpointStore target = checkpoints.store();
         if (target == null) {

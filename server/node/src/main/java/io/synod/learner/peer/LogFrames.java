@@ -10,12 +10,13 @@ import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decided batches as they go from one learner to another: for each the instance, 8, a check, 8, the length, 4, all big-endian,
- * and the bytes. The check covers instance and bytes, so that what is cut, garbled or out of place is told from what was sent.
+ * Encodes decided batches for transfer between learners. A frame holds the instance (8 bytes), a check (8), the length
+ * (4), all big-endian, and then the batch. The check covers the instance and the batch, so the receiver detects a frame
+ * that is cut, garbled or out of place.
  */
 final class LogFrames {
 
-    /** What a frame has beside the bytes of its batch. */
+    /** The size of a frame without its batch. */
     static final int HEADER_BYTES = 2 * Long.BYTES + Integer.BYTES;
 
     private LogFrames() {}
@@ -34,9 +35,9 @@ final class LogFrames {
     /**
      * Reads the next batch.
      *
-     * @param instance the one that must come
-     * @return null at the end of what was sent
-     * @throws IOException if what comes is cut, garbled or another instance
+     * @param instance the instance that must come next
+     * @return the batch; null at the end of the stream
+     * @throws IOException if the frame is cut, garbled or of another instance
      */
     static @Nullable Bytes read(long instance, DataInputStream in) throws IOException {
         InputStream source = in;

@@ -7,22 +7,22 @@ import java.net.HttpURLConnection;
 import java.util.function.Supplier;
 
 /**
- * What a learner says of the cluster's membership beside the log that it gives, and what it asks of others before it takes theirs
+ * Adds a learner's membership to its answers, and checks a peer's membership before the learner takes that peer's log
  * (rules M3 and M17). Thread-safe.
  */
 public final class PeerMembership {
 
-    /** In an answer: the number of the newest membership that the learner knows. */
+    /** This header of an answer holds the number of the newest membership that the answering learner knows. */
     static final String NUMBER = "Synod-Membership";
-    /** In an answer: the protocol level of that membership. */
+    /** This header of an answer holds the protocol level of the newest membership. */
     static final String LEVEL = "Synod-Level";
 
     private final Supplier<Memberships> memberships;
     private final Levels levels;
 
     /**
-     * @param memberships those that this learner goes by; any thread may ask
-     * @param levels what this build speaks
+     * @param memberships supplies the memberships that this learner knows; any thread may call it
+     * @param levels the protocol levels that this build speaks
      */
     public PeerMembership(Supplier<Memberships> memberships, Levels levels) {
         this.memberships = memberships;
@@ -36,10 +36,10 @@ public final class PeerMembership {
     }
 
     /**
-     * Sees that the log of who answers may be taken.
+     * Checks that the log of the answering peer may be taken.
      *
-     * @throws PeerSource.RefusedException if this build does not speak its level
-     * @throws IOException if it knows a newer membership, which this learner is about to hear of
+     * @throws PeerSource.RefusedException if this build does not speak the peer's level
+     * @throws IOException if the peer knows a newer membership, which this learner is about to hear of
      */
     void require(HttpURLConnection response) throws IOException {
         int level = response.getHeaderFieldInt(LEVEL, 0);

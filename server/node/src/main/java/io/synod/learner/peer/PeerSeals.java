@@ -16,14 +16,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals what a learner gives others, and opens what it takes from them, where the cluster has a key: HTTP by itself says nothing of who
- * answers, and who answers is believed. Without a key all of it is as it is. Thread-safe.
+ * Seals a learner's answers and opens its peers' answers, if the cluster has a key. A learner trusts those answers, and
+ * plain HTTP does not prove who sent them. Without a key, bodies pass unchanged. Thread-safe.
  */
 public final class PeerSeals {
 
-    /** In a request: what the side that asks drew, in hexadecimal digits. */
+    /** This header of a request holds the asking side's random salt, in hexadecimal digits. */
     static final String ASKED = "Synod-Asked";
-    /** In an answer: the number of the key, a blank, and what the side that answers drew. */
+    /** This header of an answer holds the key's number, a blank, and the answering side's random salt. */
     static final String SEALED = "Synod-Sealed";
 
     private static final List<String> SAID_OUTSIDE = List.of(PeerServer.LOG_ID, PeerMembership.NUMBER,
@@ -35,7 +35,7 @@ public final class PeerSeals {
 
     /**
      * @param keys the keys in use; null for none
-     * @param random nobody can guess what it draws; any thread may use it
+     * @param random a generator that nobody can predict and that any thread may use
      */
     public PeerSeals(Supplier<@Nullable KeyRing> keys, long clusterId, RandomGenerator random) {
         this.keys = keys;
@@ -43,7 +43,7 @@ public final class PeerSeals {
         this.random = random;
     }
 
-    /** Draws for a question; null where there is no key. */
+    /** Draws the salt for a request; returns null if there is no key. */
     byte @Nullable [] ask() {
         return keys.get() == null ? null : draw();
     }
@@ -54,7 +54,7 @@ public final class PeerSeals {
         return drawn;
     }
 
-    /** Ends a body that was written whole: the other side knows by that that nothing of it was cut off. */
+    /** Marks the end of a completely written body, so that the other side knows that nothing was cut off. */
     static void end(OutputStream body) throws IOException {
         body.flush();
         if (body instanceof SealedOutput sealed) {
@@ -62,7 +62,7 @@ public final class PeerSeals {
         }
     }
 
-    /** Returns where the body of an answer is to be written, whose headers stand. It is to be {@link #end ended}. */
+    /** Returns the stream for an answer's body. The caller sets the headers first and calls {@link #end} last. */
     OutputStream seal(PeerExchange exchange) throws IOException {
         KeyRing ring = keys.get();
         if (ring == null) {
@@ -82,10 +82,10 @@ public final class PeerSeals {
     }
 
     /**
-     * Returns what is in the body of an answer.
+     * Returns the opened body of an answer.
      *
-     * @param asked what was drawn for the question; null where there was no key
-     * @throws PeerSource.RefusedException if it is not sealed with a key that this learner has
+     * @param asked the salt of the request; null if there was no key
+     * @throws PeerSource.RefusedException if the body is not sealed with a key that this learner has
      */
     InputStream open(HttpURLConnection response, String path, byte @Nullable [] asked) throws IOException {
         KeyRing ring = keys.get();

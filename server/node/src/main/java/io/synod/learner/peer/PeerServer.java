@@ -26,12 +26,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a learner serves to others that catch up: {@code GET /peer/log?from=} the decided log from an instance on, a part at a
- * time, and {@code GET /peer/snapshot} what it amounts to at one of the instances that {@code GET /peer/snapshots} lists. Both can be
- * taken up where they broke off. {@code GET /peer/checkpoints} lists where applications begin again, a line each of instance and name (URL-encoded), and
- * {@code GET /peer/checkpoint?instance=&name=} gives an application's bytes. Each answer names the log and the membership ({@link
- * PeerMembership}). Where the cluster has a key, bodies are sealed ({@link PeerSeals}). A call that is refused throws
- * {@link ProblemException} before it begins its answer. Thread-safe.
+ * Serves other learners that catch up. {@code GET /peer/log?from=} gives the decided log from an instance on, a part at
+ * a time. {@code GET /peer/snapshot} gives the log's state at one of the instances that {@code GET /peer/snapshots}
+ * lists. Both transfers can resume where they broke off. {@code GET /peer/checkpoints} lists the checkpoints from which
+ * applications restart, one line of instance and URL-encoded name each. {@code GET /peer/checkpoint?instance=&name=}
+ * gives an application's bytes.
+ *
+ * <p>Each answer names the log and the membership ({@link PeerMembership}). If the cluster has a key, bodies are sealed
+ * ({@link PeerSeals}). A refused call throws {@link ProblemException} before it begins its answer. Thread-safe.
  */
 public final class PeerServer {
 
@@ -60,7 +62,7 @@ public final class PeerServer {
         this.checkpoints = checkpoints;
     }
 
-    /** Writes what was decided from an instance on, in frames ({@link LogFrames}), as far as it goes and up to a bound. */
+    /** Writes the decided batches from an instance on as {@link LogFrames}, up to the log's end or a size limit. */
     public void log(long from, PeerExchange exchange) throws IOException {
         enter();
         try {
@@ -89,7 +91,7 @@ public final class PeerServer {
                 delivered = log.get(instance);
             }
         } catch (PositionGoneException | RecordDamagedException e) {
-            // It went while it was sent, or cannot be read: the next request is told so.
+            // The instance was dropped during the transfer or cannot be read. The next request gets the error.
         }
     }
 
@@ -110,8 +112,9 @@ public final class PeerServer {
     /**
      * Writes a snapshot.
      *
-     * @param instance which; 0, as earlier versions ask, for that of the oldest beginning of an application, or else the newest
-     * @param offset how many bytes of it are left out, since they came before
+     * @param instance the snapshot's instance; earlier versions send 0, which selects the oldest checkpoint from which
+     *     an application restarts, or else the newest snapshot
+     * @param offset how many bytes to skip, since the peer already has them
      */
     public void snapshot(long instance, int offset,
             PeerExchange exchange) throws IOException {
@@ -139,8 +142,9 @@ public final class PeerServer {
     }
 
     /**
-     * Lists the instances of the snapshots after which the log is here, the earliest first. None is after a checkpoint from which an application
-     * begins again: a learner that begins at any of them can give each application the log from its own on.
+     * Lists the instances of the snapshots after which this learner has the log, the earliest first. No listed snapshot
+     * is later than a checkpoint from which an application restarts, so a learner that begins at any of them can give
+     * each application the log from that application's checkpoint on.
      */
     public void snapshots(PeerExchange exchange) throws IOException {
         Optional<Long> beginning = beginnings().findFirst().map(Checkpoint::instance);
@@ -150,7 +154,7 @@ public final class PeerServer {
         list(Stream.concat(kept, beginning.stream()).map(String::valueOf), exchange);
     }
 
-    /** Lists the newest checkpoint of each name, if the log from it on is here. */
+    /** Lists the newest checkpoint of each name, if this learner has the log after that checkpoint. */
     public void checkpoints(PeerExchange exchange) throws IOException {
         list(beginnings().map(checkpoint -> checkpoint.instance() + " "
                 + URLEncoder.encode(checkpoint.name(), StandardCharsets.UTF_8)), exchange);
@@ -200,8 +204,9 @@ public final class PeerServer {
     }
 
     /**
-     * A checkpoint before a snapshot, and of those from which applications begin again the oldest: a learner that begins there can give each of
-     * them the log from its own on.
+     * Returns the state at the oldest checkpoint from which an application restarts, or else the newest snapshot. A
+     * learner that begins at that checkpoint can give each application the log from the application's own checkpoint
+     * on.
      */
     private @Nullable LearnerSnapshot beginning() throws IOException {
         Optional<Checkpoint> checkpoint = beginnings().findFirst();
@@ -216,7 +221,7 @@ public final class PeerServer {
         }
     }
 
-    /** Whether the log after an instance can be had here, as far as is known. */
+    /** Returns whether this learner can serve the log after an instance, as far as it knows. */
     private boolean isFollowed(long instance) {
         StoreDamage damage = store.damage();
         return instance + 1 >= log.first() && (damage == null || instance >= damage.last());

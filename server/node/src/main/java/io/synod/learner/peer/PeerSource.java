@@ -22,17 +22,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Asks one learner for the log and snapshots ({@link PeerServer}). What is kept in memory is a part of the log at a time. */
+/** Asks one learner ({@link PeerServer}) for its log and snapshots. One part of the log is in memory at a time. */
 final class PeerSource {
 
     /** Takes a part of the log. */
     @FunctionalInterface
     interface LogConsumer {
-        /** Takes batches of instances one after the other; waits for room if there is none. */
+        /** Takes the batches of consecutive instances, and waits for room if there is none. */
         void accept(LogId logId, long first, List<Bytes> batches) throws IOException, InterruptedException;
     }
 
-    /** The peer answers, and cannot give what is asked for. */
+    /** The peer answers, but cannot serve the request. */
     static class NotThereException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -41,7 +41,7 @@ final class PeerSource {
         }
     }
 
-    /** The peer has what is asked for no more, or never had. */
+    /** The peer no longer has the requested data, or never had it. */
     static final class GoneException extends NotThereException {
         private static final long serialVersionUID = 1L;
 
@@ -51,7 +51,7 @@ final class PeerSource {
     }
 
     private static final int CONNECT_MILLIS_MAX = 3_000;
-    /** How long nothing may come, also in the middle of an answer. */
+    /** The longest time for which a peer may be silent, also in the middle of an answer. */
     private static final int SILENT_MILLIS_MAX = 10_000;
     private static final int PART_INSTANCES = 256;
     private static final int PART_BYTES = 1 << 20;
@@ -61,7 +61,10 @@ final class PeerSource {
     private static final int HEX = 16;
     private static final int DECIMAL = 10;
 
-    /** The peer does not know our token, or it allows too little there; or what it answers is not sealed as it must be. */
+    /**
+     * The peer does not know this learner's token, the token allows too little, or the peer's answer is not sealed as
+     * required or is of a protocol level that this build does not speak.
+     */
     static final class RefusedException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -70,7 +73,7 @@ final class PeerSource {
         }
     }
 
-    /** An answer whose headers are there. What they say is certain when the body is read, where that is sealed. */
+    /** An answer whose headers have arrived. Reading a sealed body also authenticates the headers. */
     private final class Answer implements AutoCloseable {
         private final HttpURLConnection response;
         private final String path;
@@ -87,7 +90,7 @@ final class PeerSource {
             return seals.open(response, path, asked);
         }
 
-        /** What was not read is not waited for, so the peer need not write the rest. */
+        /** Disconnects without waiting for the unread part, so the peer need not write the rest. */
         @Override
         public void close() {
             response.disconnect();
@@ -100,10 +103,10 @@ final class PeerSource {
     private final PeerMembership membership;
 
     /**
-     * @param peer where the peer's HTTP is, such as {@code http://10.0.0.5:8800}
-     * @param calls how it is called
-     * @param seals opens what it answers
-     * @param membership says whose log may be taken
+     * @param peer the peer's HTTP address, such as {@code http://10.0.0.5:8800}
+     * @param calls how the peer is called
+     * @param seals opens the peer's answers
+     * @param membership decides whether the peer's log may be taken
      */
     PeerSource(URI peer, ServiceCalls calls, PeerSeals seals, PeerMembership membership) {
         this.seals = seals;
@@ -117,10 +120,10 @@ final class PeerSource {
     }
 
     /**
-     * Takes the log from an instance on, as far as the peer gives it at a time.
+     * Takes as much of the log, from an instance on, as the peer gives in one answer.
      *
      * @return how many instances came
-     * @throws GoneException if the peer has the instance no more
+     * @throws GoneException if the peer no longer has the instance
      */
     long log(long from, LogConsumer consumer) throws IOException, InterruptedException {
         long next = from;
@@ -156,8 +159,8 @@ final class PeerSource {
     /**
      * Takes a snapshot.
      *
-     * @param wanted its instance; 0 for the one that the peer chooses
-     * @throws GoneException if there is none
+     * @param wanted the snapshot's instance; 0 lets the peer choose
+     * @throws GoneException if the peer has no such snapshot
      */
     LearnerSnapshot snapshot(long wanted) throws IOException, InterruptedException {
         long instance = wanted;
@@ -196,7 +199,10 @@ final class PeerSource {
         throw last;
     }
 
-    /** Lists the instances of the snapshots after which the log is there, the earliest first; 0 alone if the peer is too old to say. */
+    /**
+     * Lists the instances of the snapshots after which the peer has the log, the earliest first. The list holds only 0
+     * if the peer's version is too old to list snapshots.
+     */
     List<Long> snapshots() throws IOException {
         try {
             return lines("/peer/snapshots", null).stream().map(Long::valueOf).toList();
@@ -224,7 +230,7 @@ final class PeerSource {
     record Beginning(long instance, String name) {}
 
     /**
-     * Lists the newest checkpoint of each name from which the log is there.
+     * Lists the newest checkpoint of each name, if the peer has the log after that checkpoint.
      *
      * @throws IOException also if the peer has another log
      */
@@ -254,7 +260,7 @@ final class PeerSource {
     /**
      * Takes a checkpoint.
      *
-     * @throws GoneException if it is there no more
+     * @throws GoneException if the peer no longer has the checkpoint
      */
     void checkpoint(Beginning wanted, BytesConsumer consumer) throws IOException {
         String path = "/peer/checkpoint?instance=" + wanted.instance() + "&name="
@@ -291,7 +297,7 @@ final class PeerSource {
         return new LearnerSnapshot(instance, logId(response), bytes);
     }
 
-    /** Unlike the newer client of the JDK, this one gives up on a peer that falls silent in the middle of an answer. */
+    /** Uses HttpURLConnection because, unlike the JDK's newer client, it times out in the middle of an answer. */
     private Answer get(String path) throws IOException {
         if (!(peer.resolve(path).toURL().openConnection() instanceof HttpURLConnection connection)) {
             throw new IOException(peer + " is not reached over HTTP");
@@ -300,7 +306,7 @@ final class PeerSource {
         connection.setReadTimeout(SILENT_MILLIS_MAX);
         connection.setUseCaches(false);
         calls.prepare(connection);
-        // An answer that is not read to its end then ends the connection, and the peer need not write the rest.
+        // With this header, closing an unfinished answer ends the connection, so the peer need not write the rest.
         connection.setRequestProperty("Connection", "close");
         byte[] asked = seals.ask();
         if (asked != null) {

@@ -5,7 +5,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Opens what a {@link SealedOutput} sealed. It fails where that is not as it was sealed, and before its end where it is cut. */
+/** Opens the bytes that a {@link SealedOutput} sealed. A read fails if the stream was altered or cut short. */
 final class SealedInput extends InputStream {
 
     private final TransferCipher cipher;

@@ -4,7 +4,7 @@ import io.synod.protocol.seal.TransferCipher;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Seals what is written into it. What is closed before its end is marked shows to be cut. */
+/** Seals the bytes that are written to it. A stream that is closed before its end is marked reads as cut short. */
 final class SealedOutput extends OutputStream {
 
     private final TransferCipher cipher;
@@ -42,13 +42,13 @@ final class SealedOutput extends OutputStream {
         out.write(chunk);
     }
 
-    /** What does not fill a chunk waits for the rest of it. */
+    /** Flushes only sealed chunks. The bytes of an incomplete chunk wait for the rest of that chunk. */
     @Override
     public void flush() throws IOException {
         out.flush();
     }
 
-    /** Marks the end. Nothing is written any more. */
+    /** Marks the end of the stream. Nothing may be written afterwards. */
     void finish() throws IOException {
         put(true);
         out.flush();

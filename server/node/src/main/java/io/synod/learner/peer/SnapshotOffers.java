@@ -7,17 +7,17 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The snapshots at which a learner can begin that finds the log from its own position on nowhere. */
+/** Finds the snapshots at which a learner can begin when no peer has the log from the learner's position on. */
 final class SnapshotOffers {
 
-    /** A snapshot of a peer; instance 0 is one that the peer chooses. */
+    /** A snapshot of a peer. Instance 0 lets the peer choose the snapshot. */
     record Offer(PeerSource peer, long instance) {}
 
     private static final Logger log = LoggerFactory.getLogger(SnapshotOffers.class);
 
     private SnapshotOffers() {}
 
-    /** Asks peers what they have at or after an instance; returns the earliest first. */
+    /** Asks peers for their snapshots at or after an instance, and returns the offers, the earliest first. */
     static List<Offer> of(List<PeerSource> peers, long next) {
         List<Offer> offers = new ArrayList<>();
         for (PeerSource peer : peers) {
@@ -33,11 +33,11 @@ final class SnapshotOffers {
     }
 
     /**
-     * Returns the earliest, so that no part of the log is lost when the other learners go (rule M23). Where peers dropped the log after the one
-     * before was taken, one that is half as far from the newest.
+     * Returns the earliest offer, so that no part of the log is lost when the other learners go (rule M23). If peers
+     * dropped the log after the snapshot that was taken last, it returns an offer half as far from the newest.
      *
-     * @param offers one at least, the earliest first
-     * @param taken how many were taken before, and led to no log that reaches the present
+     * @param offers at least one offer, the earliest first
+     * @param taken how many snapshots were taken before and led to no log that reaches the present
      */
     static Offer choose(List<Offer> offers, int taken) {
         int left = offers.size() >> Math.min(taken, Integer.SIZE - 1);

@@ -1,4 +1,4 @@
-/** How learners hand the log to each other over HTTP: what one learner serves, and how another takes it. */
+/** Transfers the log between learners over HTTP: one learner serves the log, and another fetches it. */
 @NullMarked
 package io.synod.learner.peer;
 

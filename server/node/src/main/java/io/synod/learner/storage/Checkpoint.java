@@ -4,20 +4,20 @@ import io.synod.protocol.LogId;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What is known of a checkpoint: an application's bytes, and with them what the log amounts to there.
+ * Describes a checkpoint, which holds an application's bytes and the log's state at the same instance.
  *
- * @param name tells apart the checkpoints of several applications; empty for those without one
- * @param instance the last instance that it includes
+ * @param name tells apart the checkpoints of several applications; empty for a checkpoint without a name
+ * @param instance the last instance that the checkpoint includes
  * @param logId the log
- * @param timeMillis when it was stored, in milliseconds since 1970
- * @param bytes how many bytes of the application's it holds
+ * @param timeMillis when the checkpoint was stored, in milliseconds since 1970
+ * @param bytes how many bytes of the application the checkpoint holds
  */
 public record Checkpoint(String name, long instance, LogId logId, long timeMillis, long bytes) {
 
-    /** How long a name may be in UTF-8. */
+    /** The longest name, in bytes of UTF-8. */
     public static final int NAME_BYTES_MAX = 100;
 
-    /** Returns whether a text may name checkpoints: any that is not too long, also the empty one, which stands for no name. */
+    /** Returns whether a text is short enough to name checkpoints. The empty text stands for no name. */
     public static boolean isName(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length <= NAME_BYTES_MAX;
     }

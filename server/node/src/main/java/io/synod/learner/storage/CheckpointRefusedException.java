@@ -7,11 +7,11 @@ public final class CheckpointRefusedException extends IOException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Why. */
+    /** The reason for a refusal. */
     public enum Reason {
-        /** As many newer ones as are kept are there: it would be the first to go. */
+        /** The store already has as many newer checkpoints as it keeps, so it would delete this one first. */
         OUTDATED,
-        /** With it too little would be left on the disk. */
+        /** The checkpoint would leave too little room on the disk. */
         NO_ROOM
     }
 

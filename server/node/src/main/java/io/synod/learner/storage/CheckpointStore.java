@@ -36,15 +36,19 @@ import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applications' checkpoints, a file each, which appears whole or not at all; the newest few of each name are kept. A file is called by
- * instance and name (in hexadecimal digits, since a name may be any text), and holds: format 4,
- * instance 8, log 8, time 8, the state's length 4 and bytes ({@link LearnerSnapshot}), a CRC-32C of all before it, 8; then the
- * application's bytes, their number 8, and a CRC-32C of all before it, 8. What is there of another log, from before, counts as
- * none, and is the first to go. Thread-safe.
+ * Stores applications' checkpoints, and keeps the newest few of each name. Each checkpoint is one file, which appears
+ * whole or not at all. The file's name has the instance and the checkpoint's name (in hexadecimal digits, since a name
+ * may be any text).
+ *
+ * <p>A file holds, with sizes in bytes: format 4, instance 8, log 8, time 8, the state's length 4 and bytes
+ * ({@link LearnerSnapshot}), a CRC-32C of all preceding bytes 8; then the application's bytes, their number 8, and a
+ * CRC-32C of all preceding bytes 8.
+ *
+ * <p>A checkpoint of another log is ignored unless this log took it over, and is deleted first. Thread-safe.
  */
 public final class CheckpointStore {
 
-    /** What the checkpoints' directory is called in a learner's data directory. */
+    /** The name of the checkpoints' directory in a learner's data directory. */
     public static final String DIRECTORY = "checkpoints";
 
     private static final int FORMAT = 1;
@@ -54,7 +58,7 @@ public final class CheckpointStore {
     private static final String SUFFIX = ".checkpoint";
     private static final int INSTANCE_DIGITS = 20;
     private static final int BUFFER_BYTES = 1 << 16;
-    /** Before so many bytes are written there must be room for them. */
+    /** The store checks for room before each stretch of this many bytes. */
     private static final int ROOM_BYTES = 1 << 20;
 
     private record Key(long instance, String name) implements Comparable<Key> {
@@ -69,7 +73,7 @@ public final class CheckpointStore {
         }
     }
 
-    /** What stands before the application's bytes. */
+    /** The part of a file that precedes the application's bytes. */
     private record Head(Checkpoint checkpoint, LearnerSnapshot state) {}
 
     private final Path directory;
@@ -83,13 +87,14 @@ public final class CheckpointStore {
     private final ConcurrentSkipListMap<Key, Checkpoint> checkpoints = new ConcurrentSkipListMap<>();
 
     /**
-     * Opens a directory, which is made when it is missing, and deletes what an earlier process did not finish.
+     * Opens a directory, creating it if it is missing, and deletes the files that an earlier process did not finish.
      *
      * @param kept how many checkpoints of each name are kept
-     * @param logId names this learner's log; {@link LogId#UNKNOWN} while it knows none
+     * @param logId supplies the id of this learner's log; {@link LogId#UNKNOWN} while the learner knows none
      * @param room how many bytes may still be written to the disk
      * @param wallMillis the time in milliseconds since 1970
-     * @param continuation what the log takes over from former ones, whose checkpoints are good as far as that goes; null for nothing
+     * @param continuation the parts of former logs that this log takes over, within which checkpoints stay valid; null
+     *     if there are none
      * @throws StoreUnusableException if the directory cannot be used, or a checkpoint in it is damaged
      */
     public CheckpointStore(Path directory, int kept, Supplier<LogId> logId, LongSupplier room,
@@ -118,7 +123,7 @@ public final class CheckpointStore {
         }
     }
 
-    /** Reads what stands before the application's bytes, and sees that it is as it was stored. */
+    /** Reads the part of a file that precedes the application's bytes, and verifies its checksum. */
     private static Head head(Path file) throws IOException {
         CRC32C crc = new CRC32C();
         try (DataInputStream in = open(file, crc)) {
@@ -157,7 +162,7 @@ public final class CheckpointStore {
                 digits.isEmpty() ? "" : "-", digits, SUFFIX));
     }
 
-    /** The other way round; before checkpoints had names, files were called by the instance alone. */
+    /** Returns the checkpoint name in a file's name. A file from before checkpoints had names has only the instance. */
     private static String nameOf(Path file) throws IOException {
         String text = file.getFileName().toString();
         int end = text.length() - SUFFIX.length();
@@ -172,12 +177,12 @@ public final class CheckpointStore {
     }
 
     /**
-     * Stores a checkpoint, in place of one of the same name and instance; on return it is durable, and the oldest of its name beyond those
-     * kept are gone.
+     * Stores a checkpoint, replacing any checkpoint of the same name and instance. On return the checkpoint is durable,
+     * and the oldest checkpoints of its name are deleted if there are too many.
      *
-     * @param name as {@link Checkpoint#isName} allows; empty for none
-     * @throws CheckpointRefusedException if it would be the first to go, or there is no room for it
-     * @throws IOException if it cannot be read or written
+     * @param name a name that {@link Checkpoint#isName} allows; empty for none
+     * @throws CheckpointRefusedException if the checkpoint would be deleted first, or there is no room for it
+     * @throws IOException if the checkpoint cannot be read or written
      */
     public Checkpoint put(String name, LearnerSnapshot state, InputStream application) throws IOException {
         requireKept(name, state.instance());
@@ -192,9 +197,9 @@ public final class CheckpointStore {
     }
 
     /**
-     * Sees that a checkpoint would not be the first to go.
+     * Checks that a new checkpoint would be kept.
      *
-     * @throws CheckpointRefusedException if it would
+     * @throws CheckpointRefusedException if there are already as many newer checkpoints of the name as are kept
      */
     public void requireKept(String name, long instance) throws CheckpointRefusedException {
         if (of(name).filter(other -> other.instance() > instance).count() >= kept) {
@@ -205,7 +210,7 @@ public final class CheckpointStore {
 
     private Checkpoint write(Path file, String name, LearnerSnapshot state, InputStream application)
             throws IOException {
-        // No two that are stored at an instance are of the same time, by which they are told apart.
+        // Checkpoints of one name and instance are told apart by their time, so a replacement gets a later time.
         Checkpoint replaced = checkpoints.get(new Key(state.instance(), name));
         long time = Math.max(wallMillis.getAsLong(), replaced == null ? 0 : replaced.timeMillis() + 1);
         requireRoom(state.length());
@@ -252,7 +257,7 @@ public final class CheckpointStore {
     }
 
     private synchronized void place(Path file, Checkpoint stored) throws IOException {
-        // Others may have come meanwhile.
+        // Newer checkpoints may have been stored while this one was written.
         requireKept(stored.name(), stored.instance());
         StoreFiles.move(file, file(stored.name(), stored.instance()));
         checkpoints.put(Key.of(stored), stored);
@@ -283,7 +288,7 @@ public final class CheckpointStore {
         return ofLog().toList();
     }
 
-    /** The checkpoints of a name, or with an empty one those without, the oldest first. */
+    /** Returns the checkpoints of a name, the oldest first. The empty name selects the checkpoints without a name. */
     public List<Checkpoint> all(String name) {
         return of(name).toList();
     }
@@ -300,7 +305,7 @@ public final class CheckpointStore {
         return newest.values().stream().sorted(Comparator.comparing(Key::of)).toList();
     }
 
-    /** Puts the newest checkpoint of each name into a directory too, by links. */
+    /** Creates a hard link in a directory to the newest checkpoint of each name. */
     public void linkNewest(Path target) throws IOException {
         for (Checkpoint checkpoint : newestOfEach()) {
             Path file = file(checkpoint.name(), checkpoint.instance());
@@ -321,11 +326,10 @@ public final class CheckpointStore {
     }
 
     /**
-     * Writes the application's bytes of a checkpoint. The last of them are written when all of them have proved to be as they were
-     * stored.
+     * Writes the application's bytes of a checkpoint. The last bytes are written only after the checksum has matched.
      *
-     * @throws NoSuchFileException if it is there no more
-     * @throws IOException if it cannot be read, or is damaged
+     * @throws NoSuchFileException if the checkpoint no longer exists
+     * @throws IOException if the checkpoint cannot be read, or is damaged
      */
     public void writeTo(Checkpoint checkpoint, OutputStream target) throws IOException {
         writeTo(file(checkpoint.name(), checkpoint.instance()), checkpoint, target);
@@ -344,7 +348,7 @@ public final class CheckpointStore {
     /**
      * Reads the whole file of a checkpoint.
      *
-     * @throws IOException if it cannot be read, or is damaged
+     * @throws IOException if the file cannot be read, or is damaged
      */
     static void requireReadable(Path file) throws IOException {
         writeTo(file, head(file).checkpoint(), OutputStream.nullOutputStream());
@@ -373,10 +377,10 @@ public final class CheckpointStore {
     }
 
     /**
-     * Returns what the log amounts to at a checkpoint.
+     * Returns the log's state at a checkpoint.
      *
-     * @throws NoSuchFileException if it is there no more
-     * @throws IOException if it cannot be read, or is damaged
+     * @throws NoSuchFileException if the checkpoint no longer exists
+     * @throws IOException if the checkpoint cannot be read, or is damaged
      */
     public LearnerSnapshot state(Checkpoint checkpoint) throws IOException {
         return head(file(checkpoint.name(), checkpoint.instance())).state();

@@ -6,13 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checkpoints of a learner, where it keeps any.
+ * The checkpoints of a learner, if it keeps any.
  *
- * @param store where they are; null where the learner keeps nothing on disk
+ * @param store holds the checkpoints; null if the learner keeps nothing on disk
  */
 public record Checkpoints(@Nullable CheckpointStore store) {
 
-    /** None, and nowhere to put any. */
+    /** Stands for a learner that has no checkpoints and cannot store any. */
     public static final Checkpoints NONE = new Checkpoints(null);
 
     /** The newest checkpoint without a name; null if there is none. */
@@ -20,7 +20,7 @@ public record Checkpoints(@Nullable CheckpointStore store) {
         return store == null ? null : store.newest("");
     }
 
-    /** Puts the newest checkpoint of each name into a directory too, by links. */
+    /** Creates a hard link in a directory to the newest checkpoint of each name. */
     public void linkNewest(Path directory) throws IOException {
         if (store != null) {
             store.linkNewest(directory);

@@ -8,17 +8,17 @@ import java.nio.BufferUnderflowException;
 import java.nio.file.Path;
 
 /**
- * Reads all of a copy of a learner's data directory, and changes nothing in it. A learner finds damage in its store only where somebody
- * reads, so a copy that nobody has read may lack values.
+ * Reads a whole copy of a learner's data directory without changing it. A learner finds damage in its store only when
+ * it reads the damaged record, so an unread copy may lack values.
  */
 public final class CopyCheck {
 
     private static final int DAMAGED = 3;
 
     /**
-     * What a copy holds.
+     * The instances that a copy holds.
      *
-     * @param log the log of its last instance
+     * @param log the log of the copy's last instance
      * @param first the first instance
      * @param last the last instance
      */
@@ -52,8 +52,9 @@ public final class CopyCheck {
     }
 
     /**
-     * Reads the copy in the directory that the only argument names. The command line, which has no engine, starts this for backups that
-     * list no checksums. It prints {@code LOG FIRST LAST}, or what is damaged and ends with status 3.
+     * Reads the copy in the directory that the only argument names. The command line has no engine, so it starts this
+     * program for backups that list no checksums. The program prints {@code LOG FIRST LAST}, or describes the damage
+     * and ends with status 3.
      */
     public static void main(String[] args) {
         try {

@@ -38,26 +38,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the delivered log in a directory. A thread of its own commits what was handed over, one group at a time with one sync.
- * Nobody waits for it, so it leaves the disk to the acceptors for a while after each commit: what is delivered meanwhile makes
- * the next one.
+ * Keeps the delivered log in a directory. The store's own thread commits the changes that were handed over, one group
+ * at a time with one sync. Nobody waits for these commits, so the thread leaves the disk to the acceptors for a while
+ * after each commit. The instances that are delivered meanwhile form the next group.
  *
- * <p>After a commit that failed none is made again, and no later process opens the store: what the system shows of it may not be
- * on the disk. A full disk is the exception, since it is found before anything is synced.
+ * <p>After a failed commit the store commits nothing more, and no later process opens it, because the file contents
+ * that the system shows may not be on the disk. A store that failed on a full disk may be opened again, since a full
+ * disk is found before anything is synced.
  */
 public final class DurableLearnerStore implements LearnerStore {
 
-    /** Opens an engine; tests put another in its place. */
+    /** Opens an engine. Tests substitute their own engine. */
     @FunctionalInterface
     interface TableOpener {
         LogTable open(Path directory, StoreIdentity identity) throws IOException;
     }
 
     /**
-     * How soon after one commit the next may begin, unless much waits. Tests that make hundreds of commits shorten it.
+     * The shortest times between the starts of two commits, unless many bytes wait. Tests that make hundreds of commits
+     * shorten these times.
      *
-     * @param littleNanos while little waits
-     * @param gatheringNanos while more than little waits, which is left to become much: the engine writes much once, not twice
+     * @param littleNanos the time while few bytes wait
+     * @param gatheringNanos the time while more bytes wait; it lets a large group gather, which the engine writes once
+     *     instead of twice
      */
     record Pace(long littleNanos, long gatheringNanos) {
         static final Pace USUAL = new Pace(TimeUnit.MILLISECONDS.toNanos(50), TimeUnit.SECONDS.toNanos(1));
@@ -94,7 +97,7 @@ public final class DurableLearnerStore implements LearnerStore {
     private volatile @Nullable String failure;
     private volatile @Nullable SuspectLog suspect;
 
-    // Of the store's thread, once it runs.
+    // Only the store's thread uses these fields once it runs.
     private @Nullable KeptRange kept;
     private long lastCommit;
     private long told;
@@ -105,13 +108,13 @@ public final class DurableLearnerStore implements LearnerStore {
     private boolean noteFailureTold;
 
     /**
-     * @param path the store's directory; made when it is missing
-     * @param fresh what a new store is to be; an existing one keeps its own storage id
-     * @param retention how much is kept
-     * @param wallMillis the time in milliseconds since 1970, by which the age of what is kept is told
-     * @param commitNanos is given each commit's time, on the store's thread
-     * @param continuation what the cluster's log takes over from former ones; null for nothing. A store of a former log is continued,
-     *     and what lies beyond is set aside ({@link SetAside})
+     * @param path the store's directory, which is created if it is missing
+     * @param fresh the identity of a new store; an existing store keeps its storage id
+     * @param retention how much of the log is kept
+     * @param wallMillis the time in milliseconds since 1970, from which the age of instances is computed
+     * @param commitNanos receives each commit's duration, on the store's thread
+     * @param continuation the parts of former logs that the cluster's log takes over; null if there are none. A store
+     *     of a former log is continued, and its instances beyond that part are set aside ({@link SetAside})
      */
     public DurableLearnerStore(Path path, StoreIdentity fresh, Retention retention, LongSupplier wallMillis,
             LongConsumer commitNanos, @Nullable Continuation continuation) {
@@ -165,7 +168,7 @@ public final class DurableLearnerStore implements LearnerStore {
         return continuation != null && continuation.ends(loaded.logId());
     }
 
-    /** The new log has other instances after what it takes over. */
+    /** Cuts the store back to the part that the new log takes over, since the new log has other instances after it. */
     private LogTable.Loaded truncated(StoreDirectory opened, LogTable.Loaded loaded, LogTable engine)
             throws IOException {
         Continuation former = Objects.requireNonNull(continuation);
@@ -205,9 +208,9 @@ public final class DurableLearnerStore implements LearnerStore {
         suspectNoted = remembered.suspectLog();
         records.begin(range, loaded.snapshots().keySet(), damageTold);
         LearnerSnapshot snapshot = range.base() == 0 ? null : records.loadSnapshot(range.base());
-        // What was reported of a store that is damaged counts no more: it reports under the id of a new one.
+        // A damaged store's earlier reports no longer count, so the learner reports under a new storage id.
         StorageId storageId = damageTold == null ? opened.identity().storageId() : fresh.storageId();
-        // Acceptors name the new log.
+        // The id of a continued log is unknown until acceptors name the new log.
         LogId logId = isContinued(loaded) ? LogId.UNKNOWN : loaded.logId();
         return new LearnerRecovery(storageId, logId, snapshot,
                 () -> LongStream.rangeClosed(range.base() + 1, range.last()).mapToObj(this::replayed).iterator(),
@@ -242,7 +245,7 @@ public final class DurableLearnerStore implements LearnerStore {
 
     @Override
     public void snapshot(LearnerSnapshot snapshot) {
-        // How many bytes lie before it is known when it is committed.
+        // The mark's byte count is filled in when the snapshot is committed.
         hand(new LogChange.SnapshotTaken(snapshot, new Mark(wallMillis.getAsLong(), 0)), snapshot.length());
     }
 
@@ -265,7 +268,7 @@ public final class DurableLearnerStore implements LearnerStore {
         LockSupport.unpark(thread);
     }
 
-    /** A reader found something that cannot be read. */
+    /** Logs the damage that a reader found, and wakes the store's thread to note and report it. */
     private void found(StoreDamage damage) {
         log.error("The store in {}: {}", path, damage.text());
         LockSupport.unpark(thread);
@@ -318,7 +321,7 @@ public final class DurableLearnerStore implements LearnerStore {
             KeptRange.Group group = range.form(handed, GROUP_BYTES_MAX);
             handedBytes.addAndGet(-group.handedBytes());
             boolean reclaims = range.first() > records.first();
-            // Readers are told before it goes.
+            // Readers learn the new first instance before the commit drops the older instances.
             records.first(range.first());
             engine.commit(lastCommit + 1, group.changes());
             lastCommit++;
@@ -327,12 +330,12 @@ public final class DurableLearnerStore implements LearnerStore {
             if (reclaims) {
                 engine.reclaim(range.first());
             }
-            // What a snapshot replaces is no matter of retention.
+            // Only a cut by retention is reported, not a log that a peer's snapshot replaced.
             if (group.changes().stream().anyMatch(LogChange.Cut.class::isInstance)) {
                 Objects.requireNonNull(reports).cut(range.first());
             }
         } catch (IOException | RuntimeException | Error e) {
-            // Whatever it is: nothing more is known to be durable.
+            // After any failure, no further change is known to be durable.
             fail(e);
         }
     }
@@ -354,7 +357,7 @@ public final class DurableLearnerStore implements LearnerStore {
         }
     }
 
-    /** Notes what the next start must know; where that fails it is tried again, and said once. */
+    /** Notes damage and doubts for the next start. A failed note is tried again, and the failure is logged once. */
     private void note() {
         StoreDamage damage = records.damage();
         SuspectLog why = suspect;
@@ -393,7 +396,7 @@ public final class DurableLearnerStore implements LearnerStore {
     }
 
     /**
-     * Copies what is durable as a store of its own, while more is stored. Any thread may call it.
+     * Copies the durable state as a separate store, while commits go on. Any thread may call it.
      *
      * @param target a directory that does not exist
      */
@@ -444,7 +447,7 @@ public final class DurableLearnerStore implements LearnerStore {
         try {
             return StoreDirectory.freeBytes(path);
         } catch (IOException e) {
-            // Nothing can be written there.
+            // Nothing can be written to a disk whose free space cannot be read.
             return 0;
         }
     }
@@ -459,7 +462,7 @@ public final class DurableLearnerStore implements LearnerStore {
         ending = true;
         LockSupport.unpark(thread);
         if (thread.isAlive() && !awaitEnd()) {
-            // A disk that does not answer: the process ends without it.
+            // The disk does not answer, so the process ends without closing the engine.
             return;
         }
         release(failure == null);

@@ -13,17 +13,20 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Which instances and snapshots a store keeps, and how much that is: forms the changes of the next commit out of what was
- * handed over, and adds what follows for what is old. Only the store's thread uses it.
+ * Tracks the instances and snapshots that a store keeps, and their size. It forms each commit from the changes that
+ * were handed over, and adds the changes that drop old data. Only the store's thread uses it.
  */
 final class KeptRange {
 
     private static final int SNAPSHOTS_MAX = 24;
-    /** The newest, and the oldest, at which a new learner begins. */
+    /** These two are the newest snapshot and the oldest, at which a new learner begins. */
     private static final int SNAPSHOTS_MIN = 2;
-    /** So many of the newest stay, or half of all if that is less: applications put their checkpoints near them. */
+    /**
+     * This many of the newest snapshots stay, or half of all snapshots if that is less, because applications put their
+     * checkpoints near them.
+     */
     private static final int SNAPSHOTS_RECENT = 16;
-    /** Snapshots have no more than this part of the bytes that are kept. */
+    /** Snapshots may take the retained bytes divided by this number. */
     private static final int SNAPSHOTS_SHARE = 4;
 
     private final Retention retention;
@@ -34,7 +37,7 @@ final class KeptRange {
     private long last;
     private long bytes;
 
-    /** The changes of a commit, and how many bytes of what was handed over are in them. */
+    /** The changes of a commit, and how many of the handed-over bytes they hold. */
     record Group(List<LogChange> changes, long handedBytes) {}
 
     KeptRange(Retention retention, LongSupplier wallMillis, LogTable.Loaded loaded) {
@@ -45,14 +48,14 @@ final class KeptRange {
         snapshots = new TreeMap<>(loaded.snapshots());
         marks = new TreeMap<>(loaded.marks());
         if (!marks.containsKey(first - 1)) {
-            // Nothing was cut yet: where the log begins no snapshot was taken, which would have left a mark.
+            // Nothing was cut yet. Only snapshots leave marks, so the beginning of the log needs a mark of its own.
             long timeMillis = marks.isEmpty() ? wallMillis.getAsLong() : marks.firstEntry().getValue().timeMillis();
             marks.put(first - 1, new Mark(timeMillis, 0));
         }
         bytes = Objects.requireNonNull(marks.floorEntry(base())).getValue().bytes();
     }
 
-    /** Returns what is wrong with what was loaded; empty if nothing is. */
+    /** Returns the inconsistency in the loaded contents, in words; empty if there is none. */
     static String fault(LogTable.Loaded loaded) {
         long base = loaded.snapshots().isEmpty() ? 0 : loaded.snapshots().lastKey();
         boolean sound = base >= loaded.first() - 1
@@ -75,12 +78,12 @@ final class KeptRange {
         return last;
     }
 
-    /** An instance after the newest snapshot is there: how many bytes it has is not known from a mark. */
+    /** Counts the bytes of an instance after the newest snapshot, which no mark includes. */
     void replayed(int recordBytes) {
         bytes += recordBytes;
     }
 
-    /** Forms a commit of what was handed over, up to a bound. */
+    /** Forms a commit from the changes that were handed over, until they add up to {@code bytesMax}. */
     Group form(Queue<LogChange> handed, long bytesMax) {
         List<LogChange> changes = new ArrayList<>();
         long handedBytes = 0;
@@ -130,7 +133,7 @@ final class KeptRange {
         return new Group(changes, handedBytes);
     }
 
-    /** Drops snapshots first: what is left of them counts as bytes kept, beside the log. */
+    /** Drops snapshots before it cuts the log, because the remaining snapshots count toward the retained bytes. */
     private void forgetOld(List<LogChange> changes) {
         long snapshotBytesMax = retention.bytesMax() / SNAPSHOTS_SHARE;
         long kept = snapshots.values().stream().mapToLong(Integer::longValue).sum();
@@ -150,7 +153,7 @@ final class KeptRange {
         }
     }
 
-    /** Of those between the oldest and the recent ones, the one without which the others are nearest to each other. */
+    /** Returns the snapshot, between the oldest and the recent snapshots, whose removal leaves the smallest gap. */
     private long leastMissed() {
         List<Long> instances = List.copyOf(snapshots.keySet());
         int end = Math.max(2, instances.size() - Math.min(SNAPSHOTS_RECENT, instances.size() / 2));
@@ -159,7 +162,7 @@ final class KeptRange {
                 .map(instances::get).orElseThrow();
     }
 
-    /** Returns how many bytes it had. */
+    /** Drops a snapshot and returns its size in bytes. */
     private int dropSnapshot(long instance, List<LogChange> changes) {
         changes.add(new LogChange.SnapshotDropped(instance));
         return Objects.requireNonNull(snapshots.remove(instance));

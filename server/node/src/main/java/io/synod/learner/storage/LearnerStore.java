@@ -11,19 +11,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a learner keeps the log that it delivered, and snapshots of what it amounts to. What is handed over is kept in that
- * order. It is handed over by one thread, the loop's, which never waits here; any thread may read.
+ * Keeps a learner's delivered log and snapshots of the log's state, in the order in which they are handed over. Only
+ * the loop's thread hands them over, and it never waits here. Any thread may read.
  */
 public interface LearnerStore extends AutoCloseable {
 
     /**
-     * Opens the store and returns what was durable; called once, before anything else.
+     * Opens the store and returns the durable state. It is called once, before any other method.
      *
-     * @throws io.synod.runtime.StoreUnusableException if the learner must not start on it, or cannot
+     * @throws io.synod.runtime.StoreUnusableException if the learner must not or cannot start on this store
      */
     LearnerRecovery recover();
 
-    /** Says who is told how far it has come; called once, before anything is handed over. */
+    /** Sets the receiver of the store's reports. It is called once, before anything is handed over. */
     void attach(StoreReports reports);
 
     /** Takes the instance after the last one. */
@@ -32,27 +32,27 @@ public interface LearnerStore extends AutoCloseable {
     /** Takes a snapshot of the state after the last instance. */
     void snapshot(LearnerSnapshot snapshot);
 
-    /** Takes over a snapshot further on than the last instance: it replaces all that is kept. */
+    /** Replaces the store's contents with a snapshot that lies beyond the last instance. */
     void restore(LearnerSnapshot snapshot);
 
-    /** The first instance that is kept; the one after {@link #stored} if none is. */
+    /** Returns the first kept instance, or the instance after {@link #stored} if none is kept. */
     long first();
 
-    /** Up to where everything is durable. */
+    /** Returns the instance up to which the log is durable. */
     long stored();
 
     /**
      * Returns an instance; null if it is not kept any more, or was not handed over yet.
      *
-     * @throws RecordDamagedException if it is kept and cannot be read; {@link #damage} tells it from then on
+     * @throws RecordDamagedException if the instance is kept but unreadable; {@link #damage} reports it from then on
      */
     @Nullable
     Delivered read(long instance);
 
     /**
-     * Returns the newest durable snapshot at or below an instance that is kept; null if there is none.
+     * Returns the newest kept, durable snapshot at or below an instance; null if there is none.
      *
-     * @throws RecordDamagedException if it is kept and cannot be read
+     * @throws RecordDamagedException if the snapshot is kept but unreadable
      */
     @Nullable
     LearnerSnapshot snapshotAtOrBelow(long instance);
@@ -60,26 +60,29 @@ public interface LearnerStore extends AutoCloseable {
     /** The instances of the durable snapshots that are kept, in ascending order. */
     List<Long> snapshots();
 
-    /** What is known to be unreadable of it, also from earlier runs; null if nothing is. */
+    /** Returns the known damage of the store, including damage that earlier runs found; null if none is known. */
     @Nullable
     StoreDamage damage();
 
-    /** What is kept may be wrong: the next start is told. */
+    /** Notes for the next start that the stored log may be wrong. */
     void suspect(SuspectLog why);
 
-    /** Returns what the store shows of itself. */
+    /** Returns the store's kind, directory, size and free disk space. */
     StorageState state();
 
-    /** Returns what {@link #state} says is left on the disk, in bytes, without measuring the store's files. */
+    /** Returns the free bytes that {@link #state} reports, without measuring the store's files. */
     default long freeBytes() {
         return state().freeBytes();
     }
 
-    /** Why it keeps nothing any more; null while it does. */
+    /** Returns why the store has failed; null while it works. */
     @Nullable
     String failure();
 
-    /** Makes durable what was handed over, as far as it can be, and lets go of everything. Also after {@link #recover} threw. */
+    /**
+     * Makes the handed-over changes durable as far as possible, and releases all resources. It may be called after
+     * {@link #recover} threw.
+     */
     @Override
     void close();
 }

@@ -5,7 +5,7 @@ import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.storage.Retention.Mark;
 import io.synod.protocol.LogId;
 
-/** What a commit of a learner's store changes. */
+/** One change in a commit of a learner's store. */
 sealed interface LogChange {
 
     /** The next instance was delivered. */
@@ -14,15 +14,15 @@ sealed interface LogChange {
     /** There is a snapshot of the state after the last instance, where the log can be cut later. */
     record SnapshotTaken(LearnerSnapshot snapshot, Mark mark) implements LogChange {}
 
-    /** A snapshot goes; the mark stays. */
+    /** A snapshot is dropped, and its mark stays. */
     record SnapshotDropped(long instance) implements LogChange {}
 
-    /** The log up to a mark goes; the mark stays. */
+    /** The log is dropped up to a mark, and the mark stays. */
     record Cut(long through) implements LogChange {}
 
-    /** What follows on an instance goes, with the snapshots and marks there. */
+    /** All instances, snapshots and marks after an instance are dropped. */
     record Truncated(long last) implements LogChange {}
 
-    /** A snapshot of a peer replaces all that is kept. */
+    /** A peer's snapshot replaces the store's contents. */
     record Replaced(LearnerSnapshot snapshot, Mark mark) implements LogChange {}
 }

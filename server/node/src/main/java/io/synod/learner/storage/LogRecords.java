@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The records of a learner's store, big-endian.
+ * Encodes the records of a learner's store, big-endian. Sizes are in bytes.
  *
  * <table>
  * <caption>Records</caption>
@@ -53,7 +53,7 @@ final class LogRecords {
         return ByteBuffer.allocate(MARK.length + Long.BYTES).put(MARK).putLong(instance).array();
     }
 
-    /** Returns the instance of a mark's key; -1 if it is no mark's. */
+    /** Returns the instance in a mark's key; -1 if the key belongs to no mark. */
     static long markOf(byte[] key) {
         ByteBuffer buffer = ByteBuffer.wrap(key);
         return key.length == MARK.length + Long.BYTES && buffer.slice(0, MARK.length).equals(ByteBuffer.wrap(MARK))
@@ -70,7 +70,7 @@ final class LogRecords {
         return new Mark(buffer.getLong(), buffer.getLong());
     }
 
-    /** How many bytes {@link #write} writes. */
+    /** Returns how many bytes {@link #write} writes. */
     static int length(Delivered delivered) {
         int length = Integer.BYTES + delivered.batch().length();
         for (int i = 0; i < delivered.runs().size(); i++) {
@@ -96,9 +96,9 @@ final class LogRecords {
     }
 
     /**
-     * Reads what {@link #write} wrote.
+     * Reads a record that {@link #write} wrote.
      *
-     * @throws IllegalArgumentException if it cannot be understood
+     * @throws IllegalArgumentException if the record cannot be understood
      */
     static Delivered read(long instance, byte[] record) {
         ByteBuffer in = ByteBuffer.wrap(record);
@@ -125,7 +125,7 @@ final class LogRecords {
         }
     }
 
-    /** Returns where the batch begins, behind the runs and what stands in them. */
+    /** Returns the offset of the batch, which follows the runs and their inline bodies. */
     private static int batchAt(ByteBuffer in, int count) {
         int at = Integer.BYTES;
         for (int i = 0; i < count; i++) {
@@ -135,7 +135,7 @@ final class LogRecords {
         return at;
     }
 
-    /** How many bytes {@link #write(LearnerSnapshot, ByteBuffer)} writes. */
+    /** Returns how many bytes {@link #write(LearnerSnapshot, ByteBuffer)} writes. */
     static int length(LearnerSnapshot snapshot) {
         return Long.BYTES + snapshot.length();
     }

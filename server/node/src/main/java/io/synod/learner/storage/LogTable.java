@@ -7,17 +7,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;
 
-/** What a learner's store needs of an engine. One thread commits, one commit at a time; any may read. */
+/**
+ * The engine operations that a learner's store needs. One thread makes one commit at a time, and any thread may read.
+ */
 interface LogTable extends AutoCloseable {
 
     /**
-     * What an engine holds.
+     * The contents of an engine.
      *
-     * @param commit the number of the last commit, which the rest includes
+     * @param commit the number of the last commit, which the other components include
      * @param logId the log, or {@link LogId#UNKNOWN} while there is none
      * @param first the first instance that is kept
-     * @param last the last one; {@code first - 1} if there is none
-     * @param marks where the log can be cut, the first being where it is cut now
+     * @param last the last instance that is kept; {@code first - 1} if there is none
+     * @param marks the places where the log can be cut; the first mark is where the log is cut now
      * @param snapshots how many bytes each snapshot has, by instance
      */
     record Loaded(
@@ -29,9 +31,9 @@ interface LogTable extends AutoCloseable {
             NavigableMap<Long, Integer> snapshots) {}
 
     /**
-     * Looks at what there is; called once, before the first commit.
+     * Reads which instances, marks and snapshots the engine holds. It is called once, before the first commit.
      *
-     * @throws IOException if it cannot be read or understood
+     * @throws IOException if a record cannot be read or understood
      */
     Loaded load() throws IOException;
 
@@ -39,27 +41,29 @@ interface LogTable extends AutoCloseable {
      * Makes changes durable, all or none.
      *
      * @param commit the commit's number, one above the last
-     * @throws IOException if they are not known to be durable
+     * @throws IOException if the changes are not known to be durable
      */
     void commit(long commit, List<LogChange> changes) throws IOException;
 
-    /** Returns the record of an instance; of no bytes if there is none. One that is cut may be there still. */
+    /**
+     * Returns the record of an instance, or an empty array if there is none. A cut instance may still have a record.
+     */
     byte[] read(long instance) throws IOException;
 
-    /** Returns the record of a snapshot; of no bytes if there is none. */
+    /** Returns the record of a snapshot, or an empty array if there is none. */
     byte[] readSnapshot(long instance) throws IOException;
 
     /**
-     * Copies what is durable; commits may go on meanwhile.
+     * Copies the durable state, while commits may go on.
      *
-     * @param directory where to; made here
+     * @param directory the target directory, which this method creates
      */
     void copyTo(Path directory) throws IOException;
 
-    /** Gives back the room of what was cut, as far as that costs little. */
+    /** Frees the disk space of cut instances where that is cheap. */
     void reclaim(long first);
 
-    /** Prepares for the end, so that the next start has less to replay. Not to be called after a commit failed. */
+    /** Prepares for closing, so that the next start replays less. It must not be called after a failed commit. */
     void settle();
 
     @Override

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps nothing beyond the process: each start is a new store of a new id. Of the log it keeps nothing at all, since the newest
- * part is in memory anyway; of snapshots the newest, by which a peer may begin.
+ * Keeps nothing beyond the process: each start makes a new store with a new id. The store keeps no instances, since the
+ * delivered log has the newest in memory. It keeps the newest snapshots, from which a peer may begin.
  */
 public final class MemoryLearnerStore implements LearnerStore {
 
@@ -35,7 +35,7 @@ public final class MemoryLearnerStore implements LearnerStore {
         return LearnerRecovery.empty(storageId);
     }
 
-    /** There is nothing to tell: in memory, what is delivered is held. */
+    /** Reports nothing, because a learner in memory holds an instance as soon as it delivers the instance. */
     @Override
     public void attach(StoreReports reports) {}
 
@@ -90,7 +90,7 @@ public final class MemoryLearnerStore implements LearnerStore {
         return null;
     }
 
-    /** The next start begins with nothing. */
+    /** Notes nothing, because the next start begins with an empty store. */
     @Override
     public void suspect(SuspectLog why) {}
 

@@ -1,6 +1,6 @@
 package io.synod.learner.storage;
 
-/** What is stored of an instance was durable, and cannot be read any more. The message says what was found, and where. */
+/** An instance's record was durable, but cannot be read any more. The message names the damage and its place. */
 public final class RecordDamagedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -12,7 +12,7 @@ public final class RecordDamagedException extends RuntimeException {
         this.instance = instance;
     }
 
-    /** The instance. */
+    /** Returns the instance whose record is damaged. */
     public long instance() {
         return instance;
     }

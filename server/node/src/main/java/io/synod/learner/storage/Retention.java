@@ -4,11 +4,13 @@ import java.util.Map;
 import java.util.NavigableMap;
 
 /**
- * How much of the delivered log is kept, snapshots included. It is cut at marks, which stand where snapshots are.
+ * Limits how much of the delivered log is kept, snapshots included. The log is cut only at marks, which stand where
+ * snapshots were taken.
  *
  * @param instancesMax how many instances are kept at most
- * @param bytesMax how many bytes of them, and of snapshots, are kept at most; the newest snapshot and what follows it stay
- * @param ageMillisMax how old an instance becomes before it goes
+ * @param bytesMax how many bytes of instances and snapshots are kept at most; the newest snapshot and the log after it
+ *     always stay
+ * @param ageMillisMax how old an instance becomes before it is dropped
  */
 public record Retention(long instancesMax, long bytesMax, long ageMillisMax) {
 
@@ -22,19 +24,19 @@ public record Retention(long instancesMax, long bytesMax, long ageMillisMax) {
     /**
      * A place where the log can be cut.
      *
-     * @param timeMillis when everything up to it had been handed over, in milliseconds since 1970
-     * @param bytes how many bytes were handed over up to it, since the store was formed
+     * @param timeMillis when the log up to the mark had been handed over, in milliseconds since 1970
+     * @param bytes how many bytes were handed over up to the mark, since the store was formed
      */
     record Mark(long timeMillis, long bytes) {}
 
     /**
-     * Returns up to which mark the log goes: the lowest that leaves no more than is to be kept, or the newest that is too old if
-     * that is higher.
+     * Returns the mark up to which the log is dropped: the lowest mark that leaves the log within its limits, or the
+     * newest mark that is too old if that mark is higher.
      *
-     * @param marks by instance; the first is where the log is cut now
+     * @param marks the marks by instance; the first mark is where the log is cut now
      * @param last the last instance kept
-     * @param bytes how many bytes were handed over up to it, and how many more are kept beside the log
-     * @return the mark's instance; that of the first mark if nothing goes
+     * @param bytes the bytes handed over up to the last instance, plus the bytes that are kept beside the log
+     * @return the mark's instance, which is the first mark's instance if nothing is dropped
      */
     long cut(NavigableMap<Long, Mark> marks, long last, long bytes, long nowMillis) {
         long fitting = marks.lastKey();

@@ -23,8 +23,8 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /**
- * A learner's log in RocksDB: a column family with a record for each instance, one with snapshots, and one with the rest
- * ({@link LogRecords}).
+ * Keeps a learner's log in RocksDB. One column family has a record for each instance, one has the snapshots, and one
+ * has the rest ({@link LogRecords}).
  */
 final class RocksLogTable implements LogTable {
 
@@ -32,7 +32,7 @@ final class RocksLogTable implements LogTable {
     private static final byte[] SNAPSHOTS_FAMILY = "snapshots".getBytes(StandardCharsets.US_ASCII);
     private static final int VALUE_BUFFER_BYTES = 1 << 16;
     private static final byte[] NONE = {};
-    /** So much that is appended at once goes to a sorted file of its own. */
+    /** A commit that appends at least this many bytes writes them to a sorted file of their own. */
     private static final long SORTED_BYTES_MIN = 2 << 20;
 
     private final StoreIdentity identity;
@@ -42,7 +42,7 @@ final class RocksLogTable implements LogTable {
     private final ColumnFamilyHandle log;
     private final ColumnFamilyHandle snapshots;
     private final WriteBatch batch = new WriteBatch();
-    /** What is read once is not worth keeping in memory. */
+    /** Reads bypass the cache, because a record that is read once is not worth keeping in memory. */
     private final ReadOptions once = new ReadOptions().setFillCache(false);
     private final ByteBuffer key = ByteBuffer.allocateDirect(Long.BYTES);
     private ByteBuffer value = ByteBuffer.allocateDirect(VALUE_BUFFER_BYTES);
@@ -59,12 +59,12 @@ final class RocksLogTable implements LogTable {
         snapshots = engine.family(2);
     }
 
-    /** Makes an empty engine that knows whose it is. */
+    /** Creates an empty engine that records the store's identity. */
     static void make(Path directory, StoreIdentity identity) throws IOException {
         RocksEngine.make(directory, identity, LOG_FAMILY, SNAPSHOTS_FAMILY);
     }
 
-    /** Opens an engine that is there. */
+    /** Opens an existing engine. */
     static RocksLogTable open(Path directory, StoreIdentity identity) throws IOException {
         return new RocksLogTable(identity,
                 RocksEngine.open(directory, identity, RocksEngine.Sizes.USUAL, LOG_FAMILY, SNAPSHOTS_FAMILY));
@@ -78,7 +78,7 @@ final class RocksLogTable implements LogTable {
     /**
      * Reads the record of each instance in a range, so that the engine compares it with its checksum.
      *
-     * @throws IOException if one is missing or damaged
+     * @throws IOException if a record is missing or damaged
      */
     void requireReadable(long first, long last) throws IOException {
         try (RocksIterator iterator = db.newIterator(log, once)) {
@@ -137,7 +137,7 @@ final class RocksLogTable implements LogTable {
 
     private long last(long first) throws RocksDBException, IOException {
         try (RocksIterator iterator = db.newIterator(log, once)) {
-            // What is cut stays until a whole file of it can go.
+            // Cut instances stay in the engine until a whole file of them can be deleted.
             iterator.seek(LogRecords.number(first));
             if (iterator.isValid() && LogRecords.number(iterator.key()) != first) {
                 throw new IOException("its log begins with instance " + LogRecords.number(iterator.key()) + ", not "
@@ -180,7 +180,7 @@ final class RocksLogTable implements LogTable {
         }
     }
 
-    /** Whether much is appended to the log that is there. */
+    /** Returns whether the changes append enough bytes to the existing log to be worth a sorted file. */
     private boolean isWorthAFile(List<LogChange> changes) {
         long bytes = 0;
         for (LogChange change : changes) {
@@ -201,13 +201,15 @@ final class RocksLogTable implements LogTable {
     }
 
     /**
-     * Appends before the commit: if that does not follow, the log has more than it says, and nothing is missing.
+     * Appends the instances as a sorted file before the commit. If the commit never follows, the log holds more
+     * instances than its records say, and none is missing.
      *
      * @return the last instance
      */
     private long addSorted(List<LogChange> changes) throws RocksDBException, IOException {
         if (firstInMemtable > 0) {
-            // Or a file would come of it that spans those that are added now, and all would be written again to merge them.
+            // Otherwise the memtable would later become a file that spans the files added now, and the merge would
+            // rewrite them all.
             engine.flush();
             db.compactRange(log, LogRecords.number(firstInMemtable), LogRecords.number(Long.MAX_VALUE));
             firstInMemtable = 0;
@@ -250,7 +252,7 @@ final class RocksLogTable implements LogTable {
     }
 
     private void put(LearnerSnapshot snapshot, Mark mark) throws RocksDBException {
-        // Outside the heap, where an array of its size would make the collector stop all threads for long.
+        // The buffer is off the heap, since an array of this size would make the collector pause all threads for long.
         try (Arena arena = Arena.ofConfined()) {
             ByteBuffer record = arena.allocate(LogRecords.length(snapshot)).asByteBuffer();
             LogRecords.write(snapshot, record);
@@ -284,8 +286,9 @@ final class RocksLogTable implements LogTable {
     }
 
     /**
-     * Nothing up to an instance is read any more. A deletion of the records would be sorted into one file with new ones, which then spans
-     * the whole log, so that all of it would be written again to merge them. {@link #reclaim} gives the room back.
+     * Marks the instances up to {@code through} as cut without deleting their records; {@link #reclaim} frees the
+     * space. A deletion would be sorted into one file with new records. That file would span the whole log, and the
+     * merge would rewrite the whole log.
      */
     private void cut(long through) throws RocksDBException {
         batch.put(state, LogRecords.FIRST, LogRecords.number(through + 1));
@@ -321,7 +324,7 @@ final class RocksLogTable implements LogTable {
         try {
             db.deleteFilesInRanges(log, List.of(LogRecords.number(0), LogRecords.number(first)), false);
         } catch (RocksDBException e) {
-            // The range is deleted already: compaction gives the room back, if later.
+            // The cut instances are no longer read, and the reclaim after the next cut covers their files again.
         }
     }
 

@@ -10,9 +10,10 @@ import java.nio.file.Path;
 import java.util.Properties;
 
 /**
- * Keeps all that a store holds before the end of its log is cut off, since that end may be the only copy of values that were
- * acknowledged. The copy is {@code set-aside-LOG-INSTANCE} in the learner's data directory, and is laid out as a backup is, so that
- * {@code synod restore} takes it. It appears whole or not at all, and shares its large files with the store by links.
+ * Copies a whole store before the end of its log is cut off, since that end may be the only copy of acknowledged
+ * values. The copy is {@code set-aside-LOG-INSTANCE} in the learner's data directory, and has the layout of a backup,
+ * so that {@code synod restore} takes it. The copy appears whole or not at all, and shares its large files with the
+ * store by links.
  */
 final class SetAside {
 
@@ -24,9 +25,10 @@ final class SetAside {
      * Makes the copy; it is durable on return.
      *
      * @param path the learner's data directory
-     * @param loaded what the engine holds
-     * @param continuation what the cluster's log takes over, among it a part of the store's log
-     * @return where the copy is
+     * @param loaded the engine's contents
+     * @param continuation the parts of former logs that the cluster's log takes over, including a part of the store's
+     *     log
+     * @return the copy's directory
      * @throws StoreUnusableException if the copy cannot be made
      */
     static Path keep(Path path, StoreDirectory directory, LogTable engine, LogTable.Loaded loaded,
@@ -52,7 +54,7 @@ final class SetAside {
         }
     }
 
-    /** The checkpoints of a former log are the first that the learner deletes. */
+    /** Links the checkpoints into the copy, because the learner deletes the checkpoints of a former log first. */
     private static void linkCheckpoints(Path from, Path to) throws IOException {
         Path checkpoints = Files.createDirectory(to.resolve(CheckpointStore.DIRECTORY));
         for (Path file : CheckpointStore.filesIn(from.resolve(CheckpointStore.DIRECTORY))) {
@@ -65,7 +67,7 @@ final class SetAside {
         }
     }
 
-    /** Returns what a log would take over that continues all of the store. */
+    /** Returns the continuation for a new log that would take over all instances of the store. */
     private static Continuation whole(LogTable.Loaded loaded, Continuation continuation) {
         Continuation earlier = continuation.earlier();
         return earlier == null || continuation.log().equals(loaded.logId())
@@ -81,7 +83,7 @@ final class SetAside {
         note.setProperty("instance", Long.toString(whole.instance()));
         try (var out = Files.newBufferedWriter(learner.resolve("backup.properties"))) {
             note.store(out, "Set aside by the learner; synod restore reads it.");
-            // Operators copy this line, and properties would escape its colons.
+            // The line is written directly, because operators copy it and Properties would escape its colons.
             out.write("continues=" + whole + "\n");
         }
     }

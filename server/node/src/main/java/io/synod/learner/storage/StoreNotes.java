@@ -12,9 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a learner's store remembers of itself beside the engine, each in a file, in place of the one before and durable:
- * {@code unreadable}, with the lowest and the highest instance and what was found, and {@code doubted}, with the reason and the
- * detail, a line each.
+ * Keeps a learner's store's notes about itself, in files beside the engine. A note is durable and replaces the previous
+ * note of its kind. {@code unreadable} holds the lowest and the highest damaged instance and a description, and
+ * {@code doubted} holds the reason and the detail, one line each.
  */
 final class StoreNotes {
 
@@ -27,7 +27,7 @@ final class StoreNotes {
     }
 
     /**
-     * Returns what could not be read; null if nothing was noted.
+     * Returns the noted damage; null if none was noted.
      *
      * @throws IOException if the note cannot be read or understood
      */
@@ -45,7 +45,7 @@ final class StoreNotes {
     }
 
     /**
-     * Returns why what is stored may be wrong; null if nothing was noted.
+     * Returns why the stored log may be wrong; null if no doubt was noted.
      *
      * @throws IOException if the note cannot be read or understood
      */

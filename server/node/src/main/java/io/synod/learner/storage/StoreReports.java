@@ -2,31 +2,31 @@ package io.synod.learner.storage;
 
 import io.synod.learner.StoreDamage;
 
-/** Who is told how far a learner's store has come. Called on the store's thread. */
+/** Receives the reports of a learner's store. The store's thread calls these methods. */
 public interface StoreReports {
 
     /**
-     * All that was handed over up to an instance is durable.
+     * Reports that the log is durable up to an instance.
      *
-     * @return whether the learner took it; else it is told again
+     * @return whether the learner took the report; if not, the store repeats the report
      */
     boolean stored(long through);
 
-    /** By its retention the store keeps nothing before an instance any more. */
+    /** Reports that retention has dropped all instances before {@code first}. */
     void cut(long first);
 
     /**
-     * Something that was durable cannot be read any more.
+     * Reports that a durable record cannot be read any more.
      *
-     * @param damage all that is known of it
-     * @return whether the learner took it; else it is told again
+     * @param damage all damage that is known
+     * @return whether the learner took the report; if not, the store repeats the report
      */
     boolean damaged(StoreDamage damage);
 
     /**
-     * Something could not be made durable, and nothing will be from now on.
+     * Reports that a commit failed, and that the store makes nothing durable from now on.
      *
-     * @return whether the learner took it; else it is told again
+     * @return whether the learner took the report; if not, the store repeats the report
      */
     boolean failed(String cause);
 }

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What readers see of a durable store: what was handed over and is not durable yet, and what is, as far as it is kept and can be
- * read. Any thread reads; the store's thread says what became durable, and opens and closes.
+ * Gives readers the records of a durable store: the instances that await their commit, and the durable records that are
+ * kept and readable. Any thread may read. The store's thread reports commits, and opens and closes the engine.
  */
 final class StoredRecords {
 
@@ -27,9 +27,9 @@ final class StoredRecords {
 
     private static final byte[] NOTHING = {};
 
-    /** What was handed over and is not durable yet. */
+    /** The instances that were handed over and are not durable yet. */
     private final ConcurrentHashMap<Long, Delivered> pending = new ConcurrentHashMap<>();
-    /** Readers are within the engine while they hold the first, and it is closed under the second. */
+    /** Readers hold the read lock while they use the engine, and the engine is closed under the write lock. */
     private final ReentrantReadWriteLock engineUse = new ReentrantReadWriteLock();
     private final AtomicReference<@Nullable StoreDamage> damage = new AtomicReference<>();
     private final Consumer<StoreDamage> onDamage;
@@ -41,18 +41,18 @@ final class StoredRecords {
     /** The instances of durable snapshots. A commit replaces the whole set, so that no reader sees half of a commit. */
     private volatile NavigableSet<Long> snapshots = new TreeSet<>();
 
-    /** @param onDamage is told, on the reader's thread, whenever more cannot be read than was known */
+    /** @param onDamage is called on the reader's thread whenever the known damage grows */
     StoredRecords(Consumer<StoreDamage> onDamage) {
         this.onDamage = onDamage;
     }
 
-    /** There is an engine to read from. */
+    /** Sets the engine to read from. */
     void open(LogTable engine) {
         table = engine;
         closed = false;
     }
 
-    /** What the engine holds is known. */
+    /** Sets the range, snapshots and damage that were found when the store was loaded. */
     void begin(KeptRange range, Set<Long> durableSnapshots, @Nullable StoreDamage known) {
         first = range.first();
         stored = range.last();
@@ -65,28 +65,28 @@ final class StoredRecords {
         return first;
     }
 
-    /** Nothing before an instance is kept. */
+    /** Sets the first instance that is kept. */
     void first(long instance) {
         first = instance;
     }
 
-    /** Up to where everything is durable. */
+    /** Returns the instance up to which the log is durable. */
     long stored() {
         return stored;
     }
 
-    /** What cannot be read; null as far as nothing is known of any. */
+    /** Returns the known damage; null if none is known. */
     @Nullable
     StoreDamage damage() {
         return damage.get();
     }
 
-    /** An instance is handed over: it can be read from now on. */
+    /** Makes an instance readable as soon as it is handed over. */
     void add(Delivered delivered) {
         pending.put(delivered.instance(), delivered);
     }
 
-    /** A commit is durable, and with it everything up to an instance. */
+    /** Records that a commit is durable, and with it the log up to an instance. */
     void committed(List<LogChange> changes, long through) {
         NavigableSet<Long> kept = new TreeSet<>(snapshots);
         for (LogChange change : changes) {
@@ -112,7 +112,7 @@ final class StoredRecords {
     /**
      * Returns an instance; null if it is not kept any more, or was not handed over yet.
      *
-     * @throws RecordDamagedException if it is kept and cannot be read
+     * @throws RecordDamagedException if the instance is kept but unreadable
      */
     @Nullable
     Delivered read(long instance) {
@@ -131,7 +131,7 @@ final class StoredRecords {
             return delivered;
         } catch (IOException e) {
             if (instance < first) {
-                // It was cut meanwhile.
+                // The instance was cut during the read.
                 return null;
             }
             throw damaged(instance, e);
@@ -139,9 +139,9 @@ final class StoredRecords {
     }
 
     /**
-     * Returns what is stored of an instance; null if nothing is.
+     * Reads an instance from the engine; returns null if the engine has no record of it.
      *
-     * @throws IOException if it cannot be read or understood
+     * @throws IOException if the record cannot be read or understood
      */
     @Nullable
     Delivered load(long instance) throws IOException {
@@ -154,9 +154,9 @@ final class StoredRecords {
     }
 
     /**
-     * Returns the newest durable snapshot at or below an instance that is kept; null if there is none.
+     * Returns the newest kept, durable snapshot at or below an instance; null if there is none.
      *
-     * @throws RecordDamagedException if it is kept and cannot be read
+     * @throws RecordDamagedException if the snapshot is kept but unreadable
      */
     @Nullable
     LearnerSnapshot snapshotAtOrBelow(long instance) {
@@ -165,7 +165,7 @@ final class StoredRecords {
             return at == null ? null : loadSnapshot(at);
         } catch (IOException e) {
             if (!snapshots.contains(at)) {
-                // It was dropped meanwhile.
+                // The snapshot was dropped during the read.
                 return null;
             }
             throw damaged(at, e);
@@ -178,9 +178,9 @@ final class StoredRecords {
     }
 
     /**
-     * Returns what is stored as the snapshot at an instance; null if nothing is.
+     * Reads the snapshot at an instance from the engine; returns null if the engine has no record of it.
      *
-     * @throws IOException if it cannot be read or understood
+     * @throws IOException if the record cannot be read or understood
      */
     @Nullable
     LearnerSnapshot loadSnapshot(long instance) throws IOException {
@@ -215,9 +215,9 @@ final class StoredRecords {
     }
 
     /**
-     * Copies what is durable.
+     * Copies the durable state.
      *
-     * @param directory where to; made here
+     * @param directory the target directory, which this method creates
      */
     void copyTo(Path directory) throws IOException {
         engineUse.readLock().lock();
@@ -233,7 +233,7 @@ final class StoredRecords {
     }
 
     /**
-     * Closes the engine when no reader is within it; who reads from now on finds nothing.
+     * Closes the engine once no reader uses it. Later reads find nothing in the engine.
      *
      * @param settles whether the engine prepares for the next start
      */

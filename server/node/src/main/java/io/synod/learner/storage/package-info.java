@@ -1,6 +1,6 @@
 /**
- * Where a learner keeps what it delivered, and what that amounts to, so that a later start continues from there, applications
- * read it, and peers take it over.
+ * Keeps a learner's delivered log and snapshots of the log's state, so that a later start continues from them,
+ * applications read them, and peers take them over.
  */
 @NullMarked
 package io.synod.learner.storage;

@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 /** The acceptor of a node, with its store and the watches of its disk. Thread-safe. */
 public final class AcceptorPart implements RolePart {
 
-    /** An acceptor as its store has brought it back, before its node exists. */
+    /** An acceptor that was recovered from its store, before its node exists. */
     public record Recovered(Acceptor role, AcceptorStore store, CommitTimes commitTimes) {}
 
     private final Recovered acceptor;
@@ -54,7 +54,7 @@ public final class AcceptorPart implements RolePart {
                 new DiskWatch(ACCEPTOR_FREE_BYTES_MIN.name(), "the acceptor refuses new instances",
                         acceptor.store()::freeBytes, freeBytesMin,
                         nearlyFull -> loop.execute((_, _) -> role.diskNearlyFull(nearlyFull))),
-                // The acceptor trims before it is full, so that it refuses nothing because a learner is down.
+                // The acceptor trims before its disk is full, so that a learner that is down causes no refusals.
                 new DiskWatch("twice " + ACCEPTOR_FREE_BYTES_MIN,
                         "the acceptor trims what " + QUORUM_TRIM_MIN + " learners hold", acceptor.store()::freeBytes,
                         2 * freeBytesMin, low -> loop.execute((_, _) -> role.diskLow(low))));
@@ -63,7 +63,7 @@ public final class AcceptorPart implements RolePart {
     /**
      * Opens the acceptor's store and reads the acceptor from it.
      *
-     * @param closeLater is given what closes the store, before anything can fail
+     * @param closeLater receives the action that closes the store, before anything can fail
      * @throws StoreUnusableException if the store is in use, damaged, or another node's
      * @throws ConfigurationException if the store holds more than the properties allow
      */

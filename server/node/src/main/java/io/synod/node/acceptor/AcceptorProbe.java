@@ -47,7 +47,7 @@ final class AcceptorProbe implements RoleProbe<AcceptorView> {
         return view.removed();
     }
 
-    /** Returns the reason of the acceptor's status, and what a new member waits for. */
+    /** Returns the reason for the acceptor's status and, for a new member, the condition that it waits for. */
     static String reason(AcceptorView view) {
         return view.rejoin().stage() != RejoinView.Stage.ADMITTED ? view.reason()
                 : view.reason() + ", and waits until learners hold all up to instance " + view.rejoin().last()

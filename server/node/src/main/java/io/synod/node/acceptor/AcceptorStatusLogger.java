@@ -8,7 +8,7 @@ import io.synod.runtime.OutputSink;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says in the log when the acceptor's status, or what it waits for, has changed. */
+/** Logs each change of the acceptor's status or of the condition that the acceptor waits for. */
 final class AcceptorStatusLogger implements OutputSink {
 
     private static final Logger log = LoggerFactory.getLogger(AcceptorStatusLogger.class);
@@ -30,7 +30,7 @@ final class AcceptorStatusLogger implements OutputSink {
         }
     }
 
-    /** Returns a status, its reason and what can be done about it, in words that follow the acceptor's name. */
+    /** Returns a status, its reason and its remedy, in words that follow the acceptor's name. */
     static String words(int id, Status status, String reason, RejoinRemedy remedy) {
         return switch (status) {
             case FORMING, REJOINING -> "does not vote yet: " + reason;

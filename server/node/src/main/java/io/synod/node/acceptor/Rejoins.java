@@ -13,21 +13,21 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Lets an operator bring back an acceptor that has lost what it knew (rule S10). Any thread but the loop's may call. */
+/** Lets an operator bring back an acceptor that has lost its state (rule S10). Any thread but the loop's may call. */
 public final class Rejoins {
 
     private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
     /**
-     * How the acceptor stands.
+     * The status of an acceptor and of its rejoin.
      *
-     * @param acceptor its id
-     * @param status whether it votes; {@code REJOINING} until the change of members is complete
-     * @param reason in words: what it waits for, or why it stays out
-     * @param storageId names this incarnation of its store
-     * @param waitsFor always empty, since it asks no other acceptor; there for programs that read it
-     * @param missing while the change is not complete: the first instance that it has not trimmed; otherwise 0
-     * @param last then the last instance that the members before it decided; otherwise 0
+     * @param acceptor the acceptor's id
+     * @param status whether the acceptor votes; {@code REJOINING} until the change of members is complete
+     * @param reason the condition that the acceptor waits for, or why it stays out, in words
+     * @param storageId names this incarnation of the acceptor's store
+     * @param waitsFor always empty, since the acceptor asks no other acceptor; it is kept for programs that read it
+     * @param missing the first instance that the acceptor has not trimmed, while the change is incomplete; otherwise 0
+     * @param last the last instance that the previous members decided, while the change is incomplete; otherwise 0
      */
     public record Standing(int acceptor, AcceptorBeacon.Status status, String reason, String storageId,
             List<Integer> waitsFor, long missing, long last) {}
@@ -43,7 +43,7 @@ public final class Rejoins {
     }
 
     /**
-     * Tells how the acceptor stands.
+     * Returns the status of the acceptor and of its rejoin.
      *
      * @throws ProblemException if the loop does not answer
      */
@@ -52,7 +52,8 @@ public final class Rejoins {
     }
 
     /**
-     * Tells the acceptor to rejoin by a change of members, and returns at once. Nothing changes where it rejoins already.
+     * Tells the acceptor to rejoin by a change of members, and returns at once. Nothing changes if the acceptor is
+     * already rejoining.
      *
      * @throws ProblemException if the acceptor is not out or cannot rejoin, or if the loop does not answer
      */

@@ -29,7 +29,7 @@ final class ClientProbe implements RoleProbe<ClientView> {
         return client.view(nowNanos);
     }
 
-    /** A client needs a phase-2 quorum of acceptors that speak to it, and a session, unless it is away. */
+    /** A client needs a session and a phase-2 quorum of acceptors that answer, unless the client is away. */
     @Override
     public Condition quorum(ClientView view) {
         if (view.away()) {

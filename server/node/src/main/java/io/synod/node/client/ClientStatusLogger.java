@@ -9,7 +9,7 @@ import io.synod.runtime.OutputSink;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes to the log what the client's role reports of its own state; the outcomes of values are their submitters'. */
+/** Logs the client's changes of state. The outcomes of values go to their submitters instead. */
 final class ClientStatusLogger implements OutputSink {
 
     private static final Logger log = LoggerFactory.getLogger(ClientStatusLogger.class);

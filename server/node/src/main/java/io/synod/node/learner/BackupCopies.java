@@ -14,8 +14,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directories of the copies that backups fetch their files from, one for each backup that is under way. A copy keeps files on the
- * disk that the learner needs no more, so one whose backup was killed goes when a later backup begins. Thread-safe.
+ * Manages the copies from which backups fetch their files, one directory for each running backup. A copy keeps files on
+ * the disk that the learner no longer needs, so the copy of a killed backup is deleted when a later backup begins.
+ * Thread-safe.
  */
 final class BackupCopies {
 
@@ -26,30 +27,30 @@ final class BackupCopies {
 
     private final Path area;
     private final LongSupplier nanos;
-    /** When each copy was last used, by name, the least recently used first. */
+    /** The time of each copy's last use, by name, the least recently used first. */
     private final LinkedHashMap<String, Long> usedNanos = new LinkedHashMap<>();
     private final Set<String> locked = new HashSet<>();
 
-    /** @param area where the copies are made; what an earlier process left there is deleted */
+    /** @param area the directory for the copies; the files that an earlier process left there are deleted */
     BackupCopies(Path area, LongSupplier nanos) throws IOException {
         this.area = area;
         this.nanos = nanos;
         StoreFiles.deleteTree(area);
     }
 
-    /** Returns whether a copy may be called so. */
+    /** Returns whether a text is a valid name for a copy. */
     static boolean isName(String name) {
         return NAME.matcher(name).matches();
     }
 
-    /** Waits until nobody else has locked a name. Until {@link #unlock}, its copy does not go to make room for another. */
+    /** Locks a name, waiting while another caller holds it. The name's copy is not evicted until {@link #unlock}. */
     synchronized void lock(String name) throws InterruptedException {
         while (!locked.add(name)) {
             wait();
         }
     }
 
-    /** Ends {@link #lock}, which counts as a use of the copy. */
+    /** Releases the name that {@link #lock} took. The release counts as a use of the copy. */
     synchronized void unlock(String name) {
         var _ = use(name);
         locked.remove(name);
@@ -70,7 +71,7 @@ final class BackupCopies {
         return Files.createDirectories(directory(name));
     }
 
-    /** Returns the directory of a copy, which counts as its use; null if there is no such copy. */
+    /** Returns the directory of a copy and marks the copy as used; returns null if there is no such copy. */
     synchronized @Nullable Path use(String name) {
         if (!usedNanos.containsKey(name)) {
             return null;

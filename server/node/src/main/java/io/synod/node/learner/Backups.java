@@ -25,14 +25,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies what a learner holds, as files that a learner of a new cluster can start on. Each caller makes up a name for its copy.
- * Earlier builds of the command line name no copy: they share one, get no checksums, and a large copy is not read for them.
- * Thread-safe.
+ * Copies a learner's data as files on which a learner of a new cluster can start. Each caller makes up a name for its
+ * copy. Earlier builds of the command line name no copy: they share one copy and get no checksums, and a large copy is
+ * not checked for them. Thread-safe.
  */
 public final class Backups {
 
     /**
-     * The largest copy that is read for a caller that names none. Such callers wait one minute for the answer, and this much takes seconds.
+     * The largest copy that is checked for a caller that names no copy. Such callers wait one minute for the answer,
+     * and reading this many bytes takes seconds.
      */
     public static final long UNNAMED_READ_BYTES_MAX = 128L << 20;
 
@@ -41,21 +42,21 @@ public final class Backups {
     /**
      * A file of the copy.
      *
-     * @param path below the learner's data directory
-     * @param sha256 of its bytes, in hexadecimal digits; null for a caller that names no copy
+     * @param path the file's path below the learner's data directory
+     * @param sha256 the SHA-256 of the file, in hexadecimal digits; null for a caller that names no copy
      */
     public record BackupFile(String path, long bytes, @Nullable String sha256) {}
 
     /**
-     * A copy.
+     * Describes a copy.
      *
      * @param cluster the cluster's name
      * @param learner the learner's id
      * @param log the log
-     * @param first the first instance in it; 0 if the copy was not read
-     * @param instance the last instance that is certainly in it
-     * @param continues log and instance, then the same of former logs: what {@code paxos.cluster.continues} is to be where a log begins
-     *     from it
+     * @param first the first instance in the copy; 0 if the copy was not read
+     * @param instance the last instance that is certainly in the copy
+     * @param continues the value of {@code paxos.cluster.continues} for a log that begins from this copy: the log and
+     *     instance, followed by those of former logs
      */
     public record Backup(String cluster, int learner, String log, long first, long instance, String continues,
             List<BackupFile> files) {}
@@ -86,7 +87,8 @@ public final class Backups {
     }
 
     /**
-     * Takes a copy in place of the former one of its name. The copy is made of links while the learner goes on, and is then read whole.
+     * Takes a copy, replacing any former copy of the same name. The copy is made of links while the learner goes on,
+     * and is then read whole.
      *
      * @param name up to 64 letters, digits and hyphens; empty for the shared copy
      * @throws ProblemException if the name is wrong, or if this learner has nothing sound to give

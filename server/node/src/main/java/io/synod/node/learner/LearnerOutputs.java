@@ -26,12 +26,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes what the learner hands over, on the loop's thread: deliveries to the delivered log and its store, changes of state to the log file. */
+/**
+ * Handles the learner's outputs on the loop's thread. Deliveries go to the delivered log and its store, and changes of
+ * state go to the log file.
+ */
 final class LearnerOutputs implements OutputSink {
 
     private static final Logger log = LoggerFactory.getLogger(LearnerOutputs.class);
 
-    /** Under loss, gaps come by the hundred: more than one line in this time helps nobody. */
+    /** Under loss, gaps come by the hundred, so at most one line about repairs is logged in this time. */
     private static final long REPAIR_LINE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Learner learner;
@@ -84,7 +87,7 @@ final class LearnerOutputs implements OutputSink {
                         "Stopped after instance {}, {}: {}", stopped.delivered(), stopped.reason(), stopped.detail());
                 delivered.stop(stopped.detail(), stopped.reason().isOfContent());
                 reads.end(stopped.detail());
-                // What an earlier run said of it stays as it was said.
+                // A doubt that an earlier run noted about the log is not overwritten.
                 if (stopped.reason().isOfContent() && learner.suspectLog() == null) {
                     store.suspect(new SuspectLog(stopped.reason(), stopped.detail()));
                 }
@@ -150,7 +153,10 @@ final class LearnerOutputs implements OutputSink {
         }
     }
 
-    /** That a datagram is lost now and then is nothing to report: what the system dropped has a line and a metric of its own. */
+    /**
+     * Logs repairs only at debug level: an occasional loss is normal, and the system's drops have their own line and
+     * metric.
+     */
     private void repaired(LearnerNotice.GapRepaired gap) {
         repairs++;
         long now = System.nanoTime();

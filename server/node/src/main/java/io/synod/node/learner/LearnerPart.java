@@ -56,10 +56,10 @@ import java.util.function.Consumer;
 /** The learner of a node, with its store, its delivered log, its checkpoints and its way to catch up. Thread-safe. */
 public final class LearnerPart implements RolePart {
 
-    /** A learner waits so many heartbeats for each learner with a lower id before it asks for a trim by itself. */
+    /** A learner waits this many heartbeats for each learner with a lower id before it asks for a trim by itself. */
     private static final long OTHERS_FIRST_BEACONS = 3;
 
-    /** A learner as its store has brought it back, before its node exists. */
+    /** A learner that was recovered from its store, before its node exists. */
     public record Recovered(Learner role, LearnerStore store, CommitTimes commitTimes) {}
 
     private final Recovered learner;
@@ -117,7 +117,7 @@ public final class LearnerPart implements RolePart {
     /**
      * Opens the learner's store and reads the learner from it.
      *
-     * @param closeLater is given what closes the store, before anything can fail
+     * @param closeLater receives the action that closes the store, before anything can fail
      * @throws StoreUnusableException if the store is in use, damaged, or another node's
      */
     public static Recovered recover(NodeDescription description, NodeIdentity identity, Consumer<Runnable> closeLater) {
@@ -146,11 +146,12 @@ public final class LearnerPart implements RolePart {
     private static LearnerSettings settings(NodeDescription description) {
         PropertyValues properties = description.properties();
         long heartbeatNanos = description.timing().heartbeatInterval().toNanos();
-        // Only a learner that was told to trim is refused with more than half of what acceptors store.
+        // An interval above half of the acceptors' capacity is refused only with an explicit can-trim=true; cap it
+        // here.
         long every = Math.min(properties.get(TRIM_EVERY), description.storedInstancesMax() / 2);
         long everyBytes = Math.min(properties.get(TRIM_EVERY_BYTES), description.storedBytesMax() / 2);
         long slack = Math.min(LearnerSettings.Trim.NEVER.slackInstances(), every / 2);
-        // Where every learner may ask, one does, and the acceptors' beacons show the others that it was done.
+        // If every learner may ask for a trim, one asks first, and the acceptors' beacons show the trim to the others.
         long beacons = properties.find(CAN_TRIM) == null ? OTHERS_FIRST_BEACONS * description.id() : 0;
         return LearnerSettings.of(description.id(), description.layout(), description.quorums())
                 .withTiming(heartbeatNanos, description.timing().learnerLease().toNanos())
@@ -178,7 +179,7 @@ public final class LearnerPart implements RolePart {
         DeliveredLog opened = new DeliveredLog(description.properties().get(MEMORY_INSTANCES),
                 description.properties().get(MEMORY_BYTES), store(), checkpoints);
         Continuation former = description.continuation();
-        // Until acceptors name the new log, what is stored belongs to the former log.
+        // Until acceptors name the new log, the stored instances belong to the former log.
         opened.nameLog(former != null && !role.logId().isKnown() && store().stored() > 0 ? former.log() : role.logId());
         opened.takesOver(former);
         SuspectLog suspect = role.suspectLog();

@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Says where the other learners serve HTTP: as {@code paxos.learner.peers} has it, or else by the present members' addresses. */
+/**
+ * Supplies the HTTP addresses of the other learners, from {@code paxos.learner.peers} or else from the present members'
+ * addresses.
+ */
 final class LearnerPeers implements Supplier<List<URI>> {
 
     private final NodeDescription description;

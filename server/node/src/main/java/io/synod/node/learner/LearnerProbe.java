@@ -53,7 +53,7 @@ final class LearnerProbe implements RoleProbe<LearnerView> {
         return removal(view);
     }
 
-    /** One that has nothing of the log waits to be added, for which it must be ready. */
+    /** A learner that has delivered nothing is not removed: it waits to be added, and must be ready for that. */
     @Override
     public @Nullable String removal(LearnerView view) {
         return view.state() == LearnerView.State.NO_MEMBER && view.delivered() > 0 ? view.detail() : null;

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes what the store reports to the learner, through the mailbox of the loop. */
+/** Passes the store's reports to the learner through the loop's mailbox. */
 final class LearnerStoreReports implements StoreReports {
 
     private static final Logger log = LoggerFactory.getLogger(LearnerStoreReports.class);
@@ -23,7 +23,7 @@ final class LearnerStoreReports implements StoreReports {
     private final RandomGenerator random;
     private final Map<String, Checkpoint> passed = new HashMap<>();
 
-    /** @param random draws for the id under which a learner reports that holds less than it did; any thread may use it */
+    /** @param random draws the new storage id under which a learner reports after damage; any thread may use it */
     LearnerStoreReports(Learner learner, EventLoop loop, Checkpoints checkpoints, RandomGenerator random) {
         this.learner = learner;
         this.loop = loop;
@@ -36,7 +36,10 @@ final class LearnerStoreReports implements StoreReports {
         return loop.execute((_, _) -> learner.stored(through));
     }
 
-    /** What is dropped after the newest checkpoint of a name is lost to anyone who would begin there: that is said once (rule S12). */
+    /**
+     * Warns once for each name's newest checkpoint when the log after that checkpoint is dropped, because an
+     * application that begins there misses the dropped instances (rule S12).
+     */
     @Override
     public void cut(long first) {
         for (Checkpoint newest : checkpoints.newestOfEach()) {

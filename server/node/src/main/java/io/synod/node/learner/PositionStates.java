@@ -11,7 +11,7 @@ import io.synod.learner.storage.LearnerStore;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Builds what the log amounts to at a position out of the nearest snapshot or checkpoint before it and the log from there. */
+/** Builds the log's state at a position from the nearest earlier snapshot or checkpoint and the log after it. */
 public final class PositionStates {
 
     private final DeliveredLog log;
@@ -27,7 +27,8 @@ public final class PositionStates {
     /**
      * Returns the state after an instance that was delivered.
      *
-     * @throws PositionGoneException if the log before it is not retained, or no snapshot from which it is
+     * @throws PositionGoneException if no snapshot or checkpoint is retained together with the log from there to the
+     *     instance
      * @throws IOException if a checkpoint cannot be read
      */
     public LearnerSnapshot at(long instance) throws IOException {

@@ -18,8 +18,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets requests wait for the learner's read points. All that were given the same question wait at one place, so the loop wakes
- * one thread however many wait, and what it keeps does not grow with those that gave up. Thread-safe.
+ * Lets requests wait for the learner's read points. All requests that share a question wait on one future, so the loop
+ * wakes one thread however many requests wait, and requests that gave up take no memory. Thread-safe.
  */
 public final class ReadPoints {
 
@@ -28,13 +28,13 @@ public final class ReadPoints {
     private final Learner learner;
     private final EventLoop loop;
     private final DeliveredLog delivered;
-    /** By the number of the question; there are two at most, the one under way and the next. */
+    /** The futures by question number. There are at most two: for the running question and for the next. */
     private final ConcurrentHashMap<Long, CompletableFuture<ReadPoint>> waiting = new ConcurrentHashMap<>();
     private final LongAdder unanswered = new LongAdder();
     private volatile LongConsumer latencyListener = _ -> {};
-    /** Why no point will follow any more; null as long as some may. */
+    /** The reason why read points have ended for good; null while more may follow. */
     private volatile @Nullable String over;
-    /** Why no point is given for now; null while points are. */
+    /** The reason why read points are refused for now; null while they are given. */
     private volatile @Nullable String refused;
 
     ReadPoints(Learner learner, EventLoop loop, DeliveredLog delivered) {
@@ -43,21 +43,21 @@ public final class ReadPoints {
         this.learner = learner;
     }
 
-    /** From now on the listener is told how many nanoseconds each read waited that got its point. */
+    /** Sets the listener that is told how many nanoseconds each successful read waited for its read point. */
     public void setLatencyListener(LongConsumer listener) {
         latencyListener = listener;
     }
 
-    /** How many reads got no point. */
+    /** Returns how many reads got no read point. */
     public long unanswered() {
         return unanswered.sum();
     }
 
     /**
-     * Waits until the learner has delivered all that was delivered anywhere before this call.
+     * Waits until the learner has delivered every value that was delivered anywhere before this call.
      *
-     * @return where the learner is then
-     * @throws ProblemException if that did not happen in time or cannot happen any more; it says what is missing
+     * @return the read point that the learner has reached
+     * @throws ProblemException if the learner did not get there in time or cannot any more; the message names the cause
      */
     public ReadPoint await(long waitMillis) throws InterruptedException {
         try {
@@ -114,7 +114,7 @@ public final class ReadPoints {
         return point;
     }
 
-    /** Called on the loop's thread. */
+    /** Passes a read point to the requests that wait for it. The loop's thread calls it. */
     void onReadPoint(ReadPoint point) {
         CompletableFuture<ReadPoint> served = waiting.remove(point.question());
         if (served != null) {
@@ -122,16 +122,16 @@ public final class ReadPoints {
         }
     }
 
-    /** No point will follow any more: callers that wait are told so, and so are those that come later. */
+    /** Ends read points for good. Waiting callers and later callers are told the reason. */
     public void end(String reason) {
         over = reason;
         fail();
     }
 
     /**
-     * Gives no point for now, or gives points again.
+     * Refuses read points for now, or gives them again.
      *
-     * @param reason why not; null to give them
+     * @param reason why read points are refused; null to give them again
      */
     void refuse(@Nullable String reason) {
         refused = reason;

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Takes requests to trim from other threads to the learner, and its outcomes back. */
+/** Passes trim requests from other threads to the learner, and passes the outcomes back. */
 final class TrimRequests {
 
     /** The learner tells an outcome after a second and a half at the latest. */
@@ -48,7 +48,7 @@ final class TrimRequests {
         }
     }
 
-    /** Called on the loop's thread. */
+    /** Passes an outcome to the request that waits for it. The loop's thread calls it. */
     void onOutcome(TrimOutcome outcome) {
         CompletableFuture<TrimOutcome> asked = waiting.get(outcome.request());
         if (asked != null) {

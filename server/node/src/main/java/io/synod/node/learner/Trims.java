@@ -16,19 +16,22 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets an operator ask the acceptors to trim now. They drop only what the trim quorum of learners holds (rule S9). Thread-safe. */
+/**
+ * Lets an operator ask the acceptors to trim now. The acceptors drop only instances that the trim quorum of learners
+ * holds (rule S9). Thread-safe.
+ */
 public final class Trims {
 
     private static final Logger log = LoggerFactory.getLogger(Trims.class);
 
     /**
-     * What was asked, and how far it came.
+     * The result of a trim request.
      *
      * @param instance the instance asked for
-     * @param acceptors how far each acceptor has trimmed, by id; -1 for one that did not answer
-     * @param learners what each learner holds as far as the acceptors were told, by id
+     * @param acceptors how far each acceptor has trimmed, by id; -1 for an acceptor that did not answer
+     * @param learners the instance up to which each learner holds the log, by id, as far as the acceptors were told
      * @param excluded the ids of learners that acceptors do not wait for
-     * @param notExcluded whom acceptors wait for though they were asked not to, and which of them
+     * @param notExcluded the learners whose exclusion was refused, each with the acceptors that refused it
      */
     public record Trimmed(long instance, List<Long> acceptors, List<Long> learners, List<Integer> excluded,
             List<TrimOutcome.NotExcluded> notExcluded) {}
@@ -52,13 +55,14 @@ public final class Trims {
     }
 
     /**
-     * Asks the acceptors to drop all up to an instance, and returns when they have done so.
+     * Asks the acceptors to drop the log up to an instance, and returns when they have done so.
      *
      * @param instance the instance, in decimal digits
-     * @param exclude the ids of learners not to wait for, with commas between them; null for none. A learner is excluded only after
-     *     {@code paxos.learner.exclude-after} of silence, and only until it reports again
-     * @param audit is told in words what is asked for, once that is understood
-     * @throws ProblemException if the request is wrong or not allowed, or when it is known who is in the way
+     * @param exclude the ids of learners not to wait for, with commas between them; null for none. A learner is
+     *     excluded only after {@code paxos.learner.exclude-after} of silence, and only until it reports again
+     * @param audit receives the request in words, once the request is parsed
+     * @throws ProblemException if the request is wrong or not allowed, if learners block the trim, or if too few
+     *     acceptors answer
      */
     public Trimmed trim(String instance, @Nullable String exclude, Consumer<String> audit) throws InterruptedException {
         long number = parse(instance);
@@ -103,7 +107,7 @@ public final class Trims {
         };
     }
 
-    /** The learners that a request names; none if one of them is no other learner. */
+    /** Returns the learners that a request names, or an empty list if any name is not the id of another learner. */
     private List<Integer> excluded(@Nullable String exclude) {
         List<String> named = exclude == null ? List.of() : List.of(exclude.split(",", -1));
         List<Integer> ids = IntStream.range(0, learners.getAsInt())

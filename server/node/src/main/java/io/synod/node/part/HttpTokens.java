@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class HttpTokens {
 
     private static final int FILE_BYTES_MAX = 1 << 20;
-    /** Each request with a token is compared with all. */
+    /** The number is limited because each request's token is compared with every entry. */
     private static final int ENTRIES_MAX = 1_000;
 
     private HttpTokens() {}
@@ -36,7 +36,7 @@ public final class HttpTokens {
     /**
      * Reads all entries.
      *
-     * @throws ConfigurationException naming what is wrong
+     * @throws ConfigurationException if an entry or the file is wrong; the message names the fault
      */
     public static List<HttpToken> read(PropertyValues properties) {
         Path file = file(properties);
@@ -75,7 +75,7 @@ public final class HttpTokens {
                 return Path.of(configured).toAbsolutePath();
             }
         } catch (InvalidPathException e) {
-            // Refused below, as an empty one is.
+            // An invalid path is refused below, as an empty path is.
         }
         throw property.refuse(configured, "must be the path of a file");
     }
@@ -83,7 +83,7 @@ public final class HttpTokens {
     /**
      * Reads a file of entries.
      *
-     * @throws ConfigurationException if it cannot be read
+     * @throws ConfigurationException if the file cannot be read
      */
     public static byte[] bytes(Path file) {
         try {
@@ -97,10 +97,11 @@ public final class HttpTokens {
     }
 
     /**
-     * Reads all entries, those of the file from its bytes: one to a line, and nothing of a line after a {@code #}.
+     * Reads the entries of the properties and of the file. The file has one entry on each line, and a {@code #} begins
+     * a comment.
      *
-     * @param file what the file holds; null if there is none
-     * @throws ConfigurationException naming what is wrong
+     * @param file the file's bytes; null if there is no file
+     * @throws ConfigurationException if an entry or the file is wrong; the message names the fault
      */
     public static List<HttpToken> read(PropertyValues properties, byte @Nullable [] file) {
         List<HttpToken> tokens = new ArrayList<>();

@@ -5,9 +5,10 @@ import io.synod.runtime.EventLoop;
 import io.synod.runtime.Node;
 
 /**
- * What the roles of a node share. It exists once all roles have recovered, and the part of each role is built on it.
+ * Holds the objects that the roles of a node share. The core is created once all roles have recovered, and each role's
+ * part is built on it.
  *
- * @param description who the node is
+ * @param description the node's checked properties
  * @param identity this incarnation of the node
  * @param node runs the roles
  * @param loop is the only way to the roles from other threads

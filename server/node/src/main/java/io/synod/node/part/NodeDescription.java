@@ -63,26 +63,26 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a node is in its cluster: its properties, checked and completed.
+ * Describes a node and its place in the cluster by its checked and completed properties.
  *
  * @param properties the values of all properties
- * @param role what the node is
- * @param id its id
- * @param cluster who belongs to the cluster
+ * @param role the node's type
+ * @param id the node's id
+ * @param cluster the cluster's nodes and their addresses
  * @param quorums the acceptors' quorums
- * @param trimQuorum how many learners must hold what is trimmed
- * @param trimMin how many learners must hold what a nearly full acceptor trims
+ * @param trimQuorum how many learners must hold an instance before it is trimmed
+ * @param trimMin how many learners must hold an instance before a nearly full acceptor trims it
  * @param timing the times that the cluster agrees on
- * @param continuation what the log takes over from former logs; null for nothing
+ * @param continuation the parts of former logs that the log takes over; null if there are none
  * @param udp how the node's socket is bound
  * @param datagramBytesMax the largest datagram that the node sends
- * @param keys what seals the node's datagrams; null for plain text
+ * @param keys the keys that seal the node's datagrams; null for plain text
  */
 public record NodeDescription(PropertyValues properties, NodeType role, int id, ClusterAddresses cluster,
         Quorums quorums, int trimQuorum, int trimMin, ClusterTiming timing, @Nullable Continuation continuation,
         UdpSettings udp, int datagramBytesMax, @Nullable KeySource keys) {
 
-    /** The disk is the real bound of a durable acceptor. So many instances take 128 MB of memory. */
+    /** The disk is the real bound of a durable acceptor. This many instances take 128 MB of memory. */
     private static final int DURABLE_INSTANCES_MAX = 1 << 25;
     private static final long DURABLE_BYTES_MAX = 1L << 40;
     private static final int MEMORY_INSTANCES_MAX = 1 << 20;
@@ -123,7 +123,9 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
         return description;
     }
 
-    /** A role's own property stops no other node, since the node of that role may read another value. */
+    /**
+     * Returns whether a node checks a property. It skips other roles' properties, whose nodes may read other values.
+     */
     private static boolean concerns(Property<?> property, NodeType role) {
         return switch (property.name().split("\\.")[1]) {
             case "acceptor" -> role.hosts(RoleType.ACCEPTOR);
@@ -159,13 +161,13 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
         return properties.get(VALUE_BYTES_MAX).intValue();
     }
 
-    /** How many instances an acceptor stores above its trim point at most. */
+    /** Returns how many instances an acceptor stores above its trim point at most. */
     public int storedInstancesMax() {
         return Objects.requireNonNullElse(properties.find(STORED_INSTANCES_MAX),
                 properties.get(ACCEPTOR_STORAGE) == StorageKind.DURABLE ? DURABLE_INSTANCES_MAX : MEMORY_INSTANCES_MAX);
     }
 
-    /** How many bytes an acceptor stores at most. */
+    /** Returns how many bytes an acceptor stores at most. */
     public long storedBytesMax() {
         return Objects.requireNonNullElse(properties.find(STORED_BYTES_MAX),
                 properties.get(ACCEPTOR_STORAGE) == StorageKind.DURABLE ? DURABLE_BYTES_MAX : MEMORY_BYTES_MAX);
@@ -197,11 +199,11 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
                 + " only, such as /var/lib/synod/" + owner + "-0");
     }
 
-    /** Checks what the bounds of a single property cannot say. */
+    /** Checks the rules that the bounds of a single property cannot express. */
     private void checkTogether() {
         requireTwoHeartbeats(LEADER_TIMEOUT);
         requireTwoHeartbeats(LEARNER_LEASE);
-        // The other half is room for what a learner leaves untrimmed, and for what comes while a trim is under way.
+        // The other half is room for the instances that a learner leaves untrimmed or that arrive during a trim.
         if (Boolean.TRUE.equals(properties.find(CAN_TRIM))) {
             requireAtMostHalf(TRIM_EVERY, STORED_INSTANCES_MAX, storedInstancesMax(), "");
             requireAtMostHalf(TRIM_EVERY_BYTES, STORED_BYTES_MAX, storedBytesMax(), " bytes");

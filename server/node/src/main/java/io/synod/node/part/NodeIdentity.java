@@ -6,7 +6,7 @@ import java.security.SecureRandom;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/** This incarnation of the process: what is drawn at random once, at its start. */
+/** Holds the random values that identify this incarnation of the process. They are drawn once, at its start. */
 public final class NodeIdentity {
 
     private final SecureRandom secure = new SecureRandom();
@@ -41,12 +41,12 @@ public final class NodeIdentity {
         return new SplittableRandom(secure.nextLong());
     }
 
-    /** Returns a generator that nobody can guess, for what guards against forgery. */
+    /** Returns a generator that nobody can predict, for values that guard against forgery. */
     public RandomGenerator secureRandom() {
         return secure;
     }
 
-    /** Draws the id of a store that lives in memory: another one in each incarnation of the process. */
+    /** Draws the id for a new store. A store in memory gets a new id in each incarnation of the process. */
     public StorageId drawStorageId() {
         return new StorageId(1, drawNotZero());
     }

@@ -3,13 +3,13 @@ package io.synod.node.part;
 import io.synod.node.status.RoleProbe;
 import io.synod.runtime.OutputSink;
 
-/** A role of a node with what stands around it: its log lines, its threads, and the calls that it answers. */
+/** A role of a node, together with its log lines, its threads, and the calls that it answers. */
 public interface RolePart {
 
-    /** Shows the role. */
+    /** Returns the probe that shows the role's state. */
     RoleProbe<?> probe();
 
-    /** Takes what the roles of the node hand out, and acts on the outputs of its own role. */
+    /** Returns the sink that receives the outputs of all roles of the node and acts on those of this part's role. */
     OutputSink outputs();
 
     /** Starts the part's own threads, once the loop runs. */

@@ -1,4 +1,4 @@
-/** What every role of a node is built from, and what the node asks of each role. */
+/** The objects that every role's part is built from, and the interface through which the node uses each part. */
 @NullMarked
 package io.synod.node.part;
 

@@ -4,12 +4,12 @@ import java.net.URI;
 import java.util.Locale;
 
 /**
- * The types of problems (RFC 9457) that services answer with. A type is {@code urn:synod:problem:} and its name, such as
- * {@code no-quorum}, and has one title, whatever occurs: what is particular to an occurrence stands in its detail.
+ * The types of problems (RFC 9457) that services answer with. A type is {@code urn:synod:problem:} followed by its
+ * name, such as {@code no-quorum}. Each type has one fixed title; the particulars of an occurrence go in the detail.
  */
 public enum ProblemType {
 
-    // What says no more than its status does.
+    // These types say no more than their HTTP status does.
     BAD_REQUEST("Bad Request"),
     NOT_FOUND("Not Found"),
     METHOD_NOT_ALLOWED("Method Not Allowed"),
@@ -17,7 +17,7 @@ public enum ProblemType {
     PRECONDITION_FAILED("Precondition Failed"),
     UNSUPPORTED_MEDIA_TYPE("Unsupported Media Type"),
 
-    // Who calls, and from where.
+    // These types concern the caller and its origin.
     NO_TOKEN("A token is needed"),
     WRONG_TOKEN("The token is not known"),
     WRONG_TICKET("The ticket is not known"),
@@ -26,14 +26,14 @@ public enum ProblemType {
     FOREIGN_ORIGIN("Pages of this origin are not allowed"),
     FOREIGN_HOST("The service is not called so"),
 
-    // A value that is submitted.
+    // These types concern a submitted value.
     BAD_IDEMPOTENCY_KEY("The Idempotency-Key is not allowed"),
     KEY_OF_ANOTHER_VALUE("The key stands for another value"),
     TOO_LARGE("The value is too large"),
     NOT_SUBMITTED("Certainly not submitted"),
     UNKNOWN("The outcome is unknown"),
 
-    // The delivered log.
+    // These types concern the delivered log.
     OTHER_LOG("Another log"),
     GONE("Not retained any more"),
     DAMAGED("Damaged here"),
@@ -41,25 +41,25 @@ public enum ProblemType {
     DOUBTED("The log may be wrong here"),
     NO_SNAPSHOT("No such snapshot"),
 
-    // Checkpoints.
+    // These types concern checkpoints.
     NO_CHECKPOINT("No such checkpoint"),
     NO_STORE("Nothing is kept on disk"),
     NOT_DELIVERED("Not delivered yet"),
     OUTDATED("Older than all that are kept"),
     NO_ROOM("The disk has no room"),
 
-    // What an operator asks for.
+    // These types concern an operator's requests.
     MAY_NOT_TRIM("This learner may not trim"),
     TRIM_BLOCKED("Learners do not hold it yet"),
     NO_QUORUM("Too few acceptors answered"),
     CANNOT_REJOIN("The acceptor cannot rejoin"),
     MEMBERS_STAY("The members cannot change so now"),
 
-    // Any call.
+    // Any call may end with these types.
     OVERLOADED("Overloaded"),
     UNAVAILABLE("Not available");
 
-    /** Every type begins with this. */
+    /** The URI of every type begins with this prefix. */
     public static final String PREFIX = "urn:synod:problem:";
 
     private final URI uri;

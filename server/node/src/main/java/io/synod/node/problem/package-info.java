@@ -1,4 +1,4 @@
-/** How a node refuses a call: as a problem in the sense of RFC 9457, whichever server answers with it. */
+/** A node refuses a call with a problem in the sense of RFC 9457, whichever server sends the answer. */
 @NullMarked
 package io.synod.node.problem;
 

@@ -22,39 +22,40 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells an operator who belongs to the cluster, and has the leader change that. Any thread but the loop's may call. */
+/** Shows an operator the cluster's members, and asks the leader to change them. Any thread but the loop's may call. */
 public final class MemberCalls {
 
     private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
-    /** How long a node that was just started may take to be heard. */
+    /** A node that was just started may take this long to be heard. */
     private static final long HEAR_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
     private static final long LOOK_MILLIS = 50;
 
     /**
      * A member.
      *
-     * @param address where its datagrams go; null where each node goes by its own list
-     * @param storageId of an acceptor, its store
+     * @param address the address for the member's datagrams; null if each node uses its own configured list
+     * @param storageId the id of an acceptor's store
      */
     public record One(String node, @Nullable String address, @Nullable String storageId) {}
 
     /**
-     * Who belongs to the cluster.
+     * The members of the cluster.
      *
      * @param number counts the memberships of the log; 0 before it is formed
-     * @param level the protocol level that they speak
-     * @param start the first instance that they decide
-     * @param trimQuorum how many learners must hold what is trimmed
+     * @param level the protocol level that the members speak
+     * @param start the first instance that the members decide
+     * @param trimQuorum how many learners must hold an instance before it is trimmed
      * @param leads whether this proposer leads, so that it can be asked for a change
-     * @param leader the id of the proposer that leads as far as it knows; -1 for none
-     * @param waitsFor what must happen before another change, and before those that leave may be switched off; null for nothing
-     * @param leaving members before the last change, and not since
+     * @param leader the id of the leader as far as this proposer knows; -1 for none
+     * @param waitsFor the condition that must hold before another change, and before leaving nodes may be switched off;
+     *     null if there is none
+     * @param leaving the nodes that the last change removed
      */
     public record Members(int number, int level, long start, Quorums quorums, int trimQuorum, List<One> acceptors,
             List<One> proposers, List<One> learners, boolean leads, int leader, @Nullable String waitsFor,
             List<String> leaving) {}
 
-    /** @param number that of the membership which was proposed */
+    /** @param number the number of the proposed membership */
     public record Proposed(int number) {}
 
     private record Attempt(int number, @Nullable RefusedException refused) {}
@@ -70,7 +71,7 @@ public final class MemberCalls {
     }
 
     /**
-     * Tells who belongs to the cluster.
+     * Returns the members of the cluster.
      *
      * @throws ProblemException if the loop does not answer
      */
@@ -83,15 +84,15 @@ public final class MemberCalls {
     }
 
     /**
-     * Proposes a change of members, and returns when it is proposed. The change is complete when {@link #members} shows its number
-     * and waits for nothing.
+     * Proposes a change of members, and returns when it is proposed. The change is complete when {@link #members} shows
+     * its number and waits for nothing.
      *
      * @param put the nodes to add or move, as {@code acceptor-3=HOST:PORT} with commas between them
      * @param remove the nodes to remove, as {@code acceptor-1} with commas between them
      * @param phase1 the phase-1 quorum after the change; null keeps it, or keeps it a majority
      * @param phase2 the same for phase 2
      * @param level the protocol level to raise the cluster to; null keeps the present one
-     * @param audit is told in words what is asked for, once that is understood
+     * @param audit receives the request in words, once the request is parsed
      * @throws ProblemException if the change cannot be read or made, or if the loop does not answer
      */
     public Proposed change(@Nullable String put, @Nullable String remove, @Nullable Integer phase1,

@@ -9,7 +9,7 @@ import io.synod.runtime.OutputSink;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says in the log when the proposer begins or ends to lead, or meets another log; of mere candidacies, only when debugging. */
+/** Logs when the proposer gains or loses leadership, or meets another log. Candidacies are logged at debug level. */
 final class ProposerStatusLogger implements OutputSink {
 
     private static final Logger log = LoggerFactory.getLogger(ProposerStatusLogger.class);

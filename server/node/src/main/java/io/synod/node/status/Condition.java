@@ -1,10 +1,10 @@
 package io.synod.node.status;
 
 /**
- * Whether something is as it should be, and in words.
+ * Says whether a checked condition holds, and describes it.
  *
- * @param ok whether it is
- * @param text what is the case, for people
+ * @param ok whether the condition holds
+ * @param text describes the situation for people
  */
 public record Condition(boolean ok, String text) {
 

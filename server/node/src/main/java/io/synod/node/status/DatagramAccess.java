@@ -5,14 +5,14 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the datagrams of a node are guarded, as the log, health and {@code /actuator/info} say it.
+ * Describes how a node's datagrams are guarded, for the log, health and {@code /actuator/info}.
  *
- * @param sealed whether only what is sealed with a key of the cluster is accepted
+ * @param sealed whether the node accepts only datagrams that are sealed with a key of the cluster
  * @param loopback whether only this host reaches the socket
  */
 public record DatagramAccess(boolean sealed, boolean loopback) {
 
-    /** What is wrong where datagrams of strangers are accepted. */
+    /** The warning for a node that accepts datagrams from strangers. */
     public static final String WARNING =
             "Datagrams are neither encrypted nor authenticated: anyone who reaches this address"
                     + " can speak as a member of the cluster (paxos.security.allow-plaintext=true)";
@@ -21,7 +21,7 @@ public record DatagramAccess(boolean sealed, boolean loopback) {
         return new DatagramAccess(keys != null, bound.getAddress().isLoopbackAddress());
     }
 
-    /** Whether datagrams of strangers are accepted. */
+    /** Returns whether the node accepts datagrams from strangers. */
     public boolean isOpen() {
         return !sealed && !loopback;
     }

@@ -13,25 +13,26 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest views of a node's roles. Anyone who asks gets what is at most {@link #AGE_NANOS_MAX} old: if need be the loop is
- * asked for new views, all at once, and waited for a little while; if it does not answer, the last ones are given, which
- * {@link Views#ageNanos} tells. So a loop that nobody asks does nothing for it. May be called by any thread but the loop's.
+ * Caches the newest views of a node's roles. If the views are older than {@link #AGE_NANOS_MAX}, a caller asks the loop
+ * for new views of all roles and waits briefly. If the loop does not answer, the caller gets the last views, and
+ * {@link Views#ageNanos} tells their age. The loop takes no views while nobody asks. Any thread but the loop's may
+ * call.
  */
 public final class NodeViews {
 
-    /** How old views may be that are given again. */
+    /** Views are reused up to this age. */
     public static final long AGE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final long NEVER = Long.MIN_VALUE;
     private static final long WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
-    /** For how long a loop that did not answer is not asked again. */
+    /** A loop that did not answer is not asked again for this long. */
     static final long SPARED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
      * Views taken in one round.
      *
-     * @param takenNanos when, by {@link System#nanoTime}
-     * @param roles what each role shows; of a role whose view failed, the exception's text
+     * @param takenNanos when the views were taken, by {@link System#nanoTime}
+     * @param roles each role's view, or the exception's text if taking that view failed
      * @param storageFailure why storage failed; null while it works
      */
     public record Views(long takenNanos, Map<RoleType, Object> roles, @Nullable String storageFailure) {
@@ -45,7 +46,7 @@ public final class NodeViews {
     private final Node node;
     private final List<RoleProbe<?>> probes;
     private volatile @Nullable Views last;
-    /** When the loop last failed to answer; {@link #NEVER} if it answered since. */
+    /** The time at which the loop last failed to answer; {@link #NEVER} if the loop has answered since. */
     private volatile long failedNanos = NEVER;
 
     public NodeViews(EventLoop loop, Node node, List<RoleProbe<?>> probes) {
@@ -58,7 +59,7 @@ public final class NodeViews {
     public @Nullable Views current() {
         Views views = last;
         return switch (loop.state()) {
-            // New: its thread is just being started, or an HTTP call came before that.
+            // A loop is new while its thread is being started, or if an HTTP call comes before the start.
             case NEW, RUNNING -> isGoodEnough(views) ? views : refresh();
             case STOPPED, FAILED -> views;
         };
@@ -79,7 +80,7 @@ public final class NodeViews {
             last = loop.call((nowNanos, _) -> take(nowNanos), WAIT_NANOS_MAX);
             failedNanos = NEVER;
         } catch (LoopUnavailableException e) {
-            // The health of the loop says so; here the last views do, and those who come next need not wait as long.
+            // The loop's health reports the failure. The last views serve here, and the next callers do not wait.
             failedNanos = System.nanoTime();
         }
         return last;
@@ -91,7 +92,7 @@ public final class NodeViews {
             try {
                 views.put(probe.role(), probe.view(nowNanos));
             } catch (RuntimeException e) {
-                // To look at a role must not end it.
+                // A failure to take a view must not end the role.
                 views.put(probe.role(), "the view failed: " + e);
             }
         }
@@ -107,7 +108,7 @@ public final class NodeViews {
         return type.isInstance(view) ? type.cast(view) : null;
     }
 
-    /** Returns what each role says of its quorum. */
+    /** Returns the condition of each role's quorum. */
     public Map<RoleType, Condition> quorums() {
         Map<RoleType, Condition> conditions = new EnumMap<>(RoleType.class);
         Views views = current();
@@ -117,12 +118,12 @@ public final class NodeViews {
         return conditions;
     }
 
-    /** Returns why roles do not take part though the others do; empty while all of this node do. */
+    /** Returns why each absent role does not take part though other nodes do; empty while no role is absent. */
     public Map<RoleType, String> absences() {
         return collect(NodeViews::absence);
     }
 
-    /** Returns what roles say that were removed from the cluster; empty while none was. */
+    /** Returns a description for each role that was removed from the cluster; empty while no role was removed. */
     public Map<RoleType, String> removals() {
         return collect(NodeViews::removal);
     }
@@ -155,7 +156,7 @@ public final class NodeViews {
         if (view == null) {
             return Condition.notOk("the loop has not shown the role yet");
         }
-        // The map has, for a role, what its own probe returned, or a text.
+        // The map holds, for each role, the view that the role's own probe returned, or a text.
         return view instanceof String text ? Condition.notOk(text) : probe.quorum((V) view);
     }
 }

@@ -4,8 +4,8 @@ import io.synod.protocol.RoleType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Through which a service shows its role: one bean a role. A view is a record that nobody changes any more; the role's
- * state itself is never read outside the loop's thread.
+ * Shows the state of a role; each role has one probe. A view is an immutable record, because the role's state itself is
+ * never read outside the loop's thread.
  *
  * @param <V> the role's view
  */
@@ -13,24 +13,27 @@ public interface RoleProbe<V> {
 
     RoleType role();
 
-    /** Takes the view; called on the loop's thread. */
+    /** Takes the view. The loop's thread calls it. */
     V view(long nowNanos);
 
     /**
-     * Whether the role sees those it needs (a quorum of acceptors, a leader, the other acceptors while the log forms),
-     * and whether it takes part. Called on any thread.
+     * Returns whether the role takes part and sees the nodes that it needs: a quorum of acceptors, a leader, or the
+     * other acceptors while the log forms. Any thread may call it.
      */
     Condition quorum(V view);
 
     /**
-     * Why the role does not take part though the others do; null while it takes part, or only waits for them. Called on any
-     * thread.
+     * Returns why the role does not take part though other nodes do; null while it takes part or only waits for other
+     * nodes. Any thread may call it.
      */
     default @Nullable String absence(V view) {
         return null;
     }
 
-    /** In words, that the role has a store of the log and is a member no more; null otherwise. Called on any thread. */
+    /**
+     * Describes the removal of a role that has a store of the log but is no longer a member; returns null for any other
+     * role. Any thread may call it.
+     */
     default @Nullable String removal(V view) {
         return null;
     }

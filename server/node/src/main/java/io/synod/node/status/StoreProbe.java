@@ -4,18 +4,21 @@ import io.synod.protocol.RoleType;
 import io.synod.runtime.StorageState;
 import org.jspecify.annotations.Nullable;
 
-/** Through which a service shows a store of a role beside that of the node's commits, one bean a store. Called on any thread. */
+/**
+ * Shows a role's store other than the store of the node's commits. A service has one such bean for each store. Any
+ * thread may call it.
+ */
 public interface StoreProbe {
 
     RoleType role();
 
     StorageState state();
 
-    /** Why it keeps nothing any more; null while it does. */
+    /** Returns why the store has failed; null while it works. */
     @Nullable
     String failure();
 
-    /** What of what it kept cannot be read any more, though the role continues; null if nothing is known. */
+    /** Describes the stored data that cannot be read any more, though the role continues; null if none is known. */
     default @Nullable String damage() {
         return null;
     }

@@ -1,4 +1,4 @@
-/** What a node shows of itself and of its roles, for health, metrics and operators. */
+/** The views of a node and of its roles, for health, metrics and operators. */
 @NullMarked
 package io.synod.node.status;
 
