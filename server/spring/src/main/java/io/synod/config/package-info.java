@@ -1,4 +1,4 @@
-/** Cluster configuration: the {@code paxos} properties and their validation. */
+/** How a service finds its configuration, and says why it cannot start. {@link io.synod.cluster.PaxosProperties} declares the properties. */
 @NullMarked
 package io.synod.config;
 

@@ -10,7 +10,10 @@ import java.io.PrintWriter;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** What {@code tools/benchmarks/run} starts: one subcommand for each benchmark. */
 @Command(
@@ -41,7 +44,19 @@ public final class BenchmarkCommand {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 // What a benchmark does not know, and all that follows, belongs to the command of synod that it runs.
                 .setStopAtUnmatched(true)
+                .setExecutionStrategy(BenchmarkCommand::execute)
                 .setExecutionExceptionHandler((failure, command, _) -> report(failure, command.getErr()).code());
+    }
+
+    /** Picocli passes over all arguments after the first unknown one, also for a command that hands none on. */
+    private static int execute(ParseResult parsed) {
+        for (CommandLine command : parsed.asCommandLineList()) {
+            if (!command.getUnmatchedArguments().isEmpty()
+                    && command.getCommandSpec().unmatchedArgsBindings().isEmpty()) {
+                throw new UnmatchedArgumentException(command, command.getUnmatchedArguments());
+            }
+        }
+        return new RunLast().execute(parsed);
     }
 
     private static ExitStatus report(Exception failure, PrintWriter err) throws Exception {
