@@ -48,10 +48,12 @@ class BackupIT {
             requireRefusedAsDamaged(cluster.synod().run("backup", "--verify", backup.toString()));
             requireRefusedAsDamaged(new Synod(folder("new")).run("restore", backup.toString(), "--port-offset",
                     String.valueOf(ProcessCluster.freeOffset())));
-            backUpTwiceAtOnce(cluster, backup, directory.resolve("second"));
+            long earliest = cluster.delivered("learner-0");
+            last = backUpTwiceAtOnce(cluster, backup, directory.resolve("second"));
+            // The end of an idle client's session is an instance too, and may be decided at any moment.
+            assertThat(last).isBetween(earliest, cluster.delivered("learner-0"));
             before = cluster.deliveredLog("learner-0");
             log = cluster.role("learner-0", "learner").path("logId").asString();
-            last = cluster.delivered("learner-0");
         }
         try (ProcessCluster cluster = ProcessCluster.restored(directory.resolve("new"), backup)) {
             assertThat(cluster.deliveredLog("learner-0")).isEqualTo(before);
@@ -79,11 +81,13 @@ class BackupIT {
         }
     }
 
-    private static void backUpTwiceAtOnce(ProcessCluster cluster, Path one, Path other) {
+    /** Returns the last instance that the first of the two backups holds. */
+    private static long backUpTwiceAtOnce(ProcessCluster cluster, Path one, Path other) {
         CompletableFuture<Synod.Result> beside =
                 CompletableFuture.supplyAsync(() -> cluster.synod().run("backup", other.toString()));
-        cluster.synod().run("backup", one.toString()).requireOk();
+        String said = cluster.synod().run("backup", one.toString()).requireOk().out();
         beside.join().requireOk();
+        return Long.parseLong(said.replaceFirst("(?s).* up to instance (\\d+);.*", "$1"));
     }
 
     /** What a learner sets aside lists no checksums, as the backups of earlier versions do not: the learner's program checks it. */
