@@ -21,7 +21,6 @@ import io.synod.node.part.RolePart;
 import io.synod.node.proposer.ProposerPart;
 import io.synod.node.status.NodeViews;
 import io.synod.node.status.RoleProbe;
-import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.role.Role;
 import io.synod.runtime.EventLoop;
@@ -85,11 +84,11 @@ public final class ServerNode implements AutoCloseable {
         this.transport = transport;
         this.stores = stores;
         NodeIdentity identity = new NodeIdentity(description);
-        NodeType type = description.role();
-        var acceptor = type.hosts(RoleType.ACCEPTOR) ? AcceptorPart.recover(description, identity, stores::push) : null;
-        var proposer = type.hosts(RoleType.PROPOSER) ? ProposerPart.newRole(description, identity) : null;
-        var learner = type.hosts(RoleType.LEARNER) ? LearnerPart.recover(description, identity, stores::push) : null;
-        var client = type == NodeType.CLIENT ? ClientPart.newRole(description, identity) : null;
+        
+        var acceptor = description.has(RoleType.ACCEPTOR) ? AcceptorPart.recover(description, identity, stores::push) : null;
+        var proposer = description.has(RoleType.PROPOSER) ? ProposerPart.newRole(description, identity) : null;
+        var learner = description.has(RoleType.LEARNER) ? LearnerPart.recover(description, identity, stores::push) : null;
+        var client = description.has(RoleType.CLIENT) ? ClientPart.newRole(description, identity) : null;
         List<Role> roles = Stream.<@Nullable Role>of(acceptor == null ? null : acceptor.role(), proposer,
                 learner == null ? null : learner.role(), client).filter(Objects::nonNull).toList();
         this.storage = acceptor == null ? new MemoryStorage() : acceptor.store();

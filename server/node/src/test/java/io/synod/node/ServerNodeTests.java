@@ -8,6 +8,7 @@ import static org.mockito.Mockito.verify;
 
 import io.synod.node.status.Condition;
 import io.synod.node.status.NodeViews;
+import io.synod.protocol.RoleType;
 import io.synod.runtime.CommitReports;
 import io.synod.runtime.EventLoop;
 import io.synod.udp.UdpBindException;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class ServerNodeTests {
@@ -48,6 +51,15 @@ class ServerNodeTests {
                 .hasMessage("paxos.clutser.name (settings) is not known; did you mean paxos.cluster.name?");
         assertThatThrownBy(() -> LoneNode.start("role=learner", "security.http-bundle=peers"))
                 .hasMessageStartingWith("paxos.security.http-bundle is 'peers'");
+    }
+
+    /** A client contains a learner, but that one has no store and serves nobody else. */
+    @ParameterizedTest
+    @CsvSource({"acceptor, ACCEPTOR", "proposer, PROPOSER", "learner, LEARNER", "client, CLIENT"})
+    void aNodeHasItsOwnRoleAndNoOther(String type, RoleType role) {
+        try (ServerNode node = LoneNode.start("role=" + type)) {
+            assertThat(node.views().quorums()).containsOnlyKeys(role);
+        }
     }
 
     @Test

@@ -72,7 +72,7 @@ public final class AcceptorPart implements RolePart {
         AcceptorStore store = new TimedAcceptorStore(switch (description.properties().get(ACCEPTOR_STORAGE)) {
             case DURABLE -> new DurableAcceptorStore(description.acceptorDirectory(), description.cluster().name(),
                     description.id(), identity.drawStorageId(), identity.secureRandom(),
-                    description.role().hosts(RoleType.PROPOSER) ? description.id() : -1);
+                    description.has(RoleType.PROPOSER) ? description.id() : -1);
             case MEMORY -> new MemoryAcceptorStore(identity.drawStorageId());
         }, System::nanoTime, commitTimes);
         closeLater.accept(store::close);

@@ -128,12 +128,21 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
      */
     private static boolean concerns(Property<?> property, NodeType role) {
         return switch (property.name().split("\\.")[1]) {
-            case "acceptor" -> role.hosts(RoleType.ACCEPTOR);
-            case "proposer" -> role.hosts(RoleType.PROPOSER);
-            case "learner" -> role.hosts(RoleType.LEARNER);
-            case "client" -> role == NodeType.CLIENT;
+            case "acceptor" -> has(role, RoleType.ACCEPTOR);
+            case "proposer" -> has(role, RoleType.PROPOSER);
+            case "learner" -> has(role, RoleType.LEARNER);
+            case "client" -> has(role, RoleType.CLIENT);
             default -> true;
         };
+    }
+
+    /** Returns whether the node has a role of its own of this type. The learner inside a client is none. */
+    public boolean has(RoleType type) {
+        return has(role, type);
+    }
+
+    private static boolean has(NodeType node, RoleType type) {
+        return node == NodeType.CLIENT ? type == RoleType.CLIENT : node.hosts(type);
     }
 
     /** The number that stands for the cluster in every datagram. */
