@@ -101,7 +101,7 @@
                 <!-- Without these classes the executions below would pass, having found no test. -->
                 <requireFilesExist>
                   <files>
-                    <file>${synod.root}/spring-boot-starter/target/test-classes/io/synod/spring/SynodAutoConfigurationTests.class</file>
+                    <file>${synod.root}/library/spring-boot-starter/target/test-classes/io/synod/spring/SynodAutoConfigurationTests.class</file>
                     <file>${synod.root}/tools/system-tests/target/test-classes/io/synod/system/SpringLibraryIT.class</file>
                   </files>
                 </requireFilesExist>
@@ -130,7 +130,7 @@
             <configuration>
               <!-- These tests have no tag and take a second, so they run with any area. -->
               <groups>any() | none()</groups>
-              <testClassesDirectory>${synod.root}/spring-boot-starter/target/test-classes</testClassesDirectory>
+              <testClassesDirectory>${synod.root}/library/spring-boot-starter/target/test-classes</testClassesDirectory>
             </configuration>
           </execution>
           <execution>

@@ -84,10 +84,12 @@ public final class ServerNode implements AutoCloseable {
         this.transport = transport;
         this.stores = stores;
         NodeIdentity identity = new NodeIdentity(description);
-        
-        var acceptor = description.has(RoleType.ACCEPTOR) ? AcceptorPart.recover(description, identity, stores::push) : null;
+
+        var acceptor =
+                description.has(RoleType.ACCEPTOR) ? AcceptorPart.recover(description, identity, stores::push) : null;
         var proposer = description.has(RoleType.PROPOSER) ? ProposerPart.newRole(description, identity) : null;
-        var learner = description.has(RoleType.LEARNER) ? LearnerPart.recover(description, identity, stores::push) : null;
+        var learner =
+                description.has(RoleType.LEARNER) ? LearnerPart.recover(description, identity, stores::push) : null;
         var client = description.has(RoleType.CLIENT) ? ClientPart.newRole(description, identity) : null;
         List<Role> roles = Stream.<@Nullable Role>of(acceptor == null ? null : acceptor.role(), proposer,
                 learner == null ? null : learner.role(), client).filter(Objects::nonNull).toList();
