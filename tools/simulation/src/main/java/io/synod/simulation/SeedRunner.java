@@ -1,7 +1,9 @@
 package io.synod.simulation;
 
+import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
+import io.synod.simulation.world.FaultCounters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -53,7 +55,7 @@ public final class SeedRunner {
             for (int i = 0; i < threads; i++) {
                 workers.add(executor.submit(() -> {
                     for (long at = next.getAndIncrement(); at < count && !failed.get(); at = next.getAndIncrement()) {
-                        Result result = Simulation.run(Options.draw(firstSeed + at, mix), roles, null, false);
+                        Result result = run(Options.draw(firstSeed + at, mix));
                         if (result.failure() != null) {
                             failed.set(!keepGoing);
                         }
@@ -74,5 +76,14 @@ public final class SeedRunner {
             throw new IllegalStateException("a run ended without a result", e.getCause());
         }
         return totals;
+    }
+
+    /** A run that fills the heap fails by its seed, so that it can be replayed and the results of the other seeds are kept. */
+    private Result run(Options options) {
+        try {
+            return Simulation.run(options, roles, null, false);
+        } catch (OutOfMemoryError e) {
+            return new Result(options, RunFailure.crash("the simulation", e), true, 0, 0, 0, 0, 0, new FaultCounters(), 0);
+        }
     }
 }

@@ -1,0 +1,27 @@
+package io.synod.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.proposer.Proposer;
+import io.synod.proposer.ProposerSettings;
+import io.synod.simulation.option.Mix;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Test;
+
+class SeedRunnerTests {
+
+    @Test
+    void aRunThatFillsTheHeapFailsByItsSeedAndTheOthersGoOn() {
+        Roles greedy = new Roles() {
+            @Override
+            public Proposer proposer(ProposerSettings settings, long incarnation, RandomGenerator random) {
+                throw new OutOfMemoryError("Java heap space");
+            }
+        };
+
+        Totals totals = new SeedRunner(Mix.BROAD, greedy, 1, true).run(7, 2, _ -> {});
+
+        assertThat(totals.failures()).extracting(failed -> failed.options().seed()).containsExactly(7L, 8L);
+        assertThat(totals.failures().getFirst().failure()).hasMessageContaining("Java heap space");
+    }
+}
