@@ -83,7 +83,8 @@ public final class SeedRunner {
         try {
             return Simulation.run(options, roles, null, false);
         } catch (OutOfMemoryError e) {
-            return new Result(options, RunFailure.crash("the simulation", e), true, 0, 0, 0, 0, 0, new FaultCounters(), 0);
+            return new Result(options, RunFailure.crash("the simulation", e), true, 0, 0, 0, 0, 0, new FaultCounters(),
+                    0);
         }
     }
 }

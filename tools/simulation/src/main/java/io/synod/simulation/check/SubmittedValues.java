@@ -42,7 +42,7 @@ public final class SubmittedValues {
         }
 
         boolean isOf(Bytes value) {
-            return submission.value.equals(value);
+            return submission.value().equals(value);
         }
 
         @Override
@@ -65,11 +65,11 @@ public final class SubmittedValues {
         }
 
         boolean delivered(Submission submission, Position told) {
-            return metBy(submission).anyMatch(it -> it.isOf(submission.value) && told.matches(it.at));
+            return metBy(submission).anyMatch(it -> it.isOf(submission.value()) && told.matches(it.at));
         }
 
         boolean deliveredAnother(Submission submission) {
-            return metBy(submission).anyMatch(it -> !it.isOf(submission.value));
+            return metBy(submission).anyMatch(it -> !it.isOf(submission.value()));
         }
 
         /** What the log has under it last; null for nothing. */
@@ -80,11 +80,23 @@ public final class SubmittedValues {
         }
     }
 
+    /** What a value's bytes follow from. The bytes themselves are not kept, since a run may submit gigabytes that are refused. */
+    private record Recipe(long serial, int user, int length) {
+
+        Bytes bytes() {
+            byte[] value = new byte[length];
+            for (int i = 0; i < length; i++) {
+                value[i] = i < 8 ? (byte) (serial >>> (56 - 8 * i)) : (byte) (serial + user + i);
+            }
+            return Bytes.wrap(value);
+        }
+    }
+
     /** A submitted value and what is known of it. */
     public static final class Submission {
         private final long serial;
         private final int user;
-        private final Bytes value;
+        private final Recipe recipe;
         private final @Nullable Key key;
         private final long submittedNanos;
         private @Nullable Position delivered;
@@ -92,16 +104,16 @@ public final class SubmittedValues {
         private final List<Position> lost = new ArrayList<>(0);
         private Outcome outcome = Outcome.OPEN;
 
-        private Submission(long serial, int user, Bytes value, @Nullable Key key, long submittedNanos) {
+        private Submission(long serial, int user, Recipe recipe, @Nullable Key key, long submittedNanos) {
             this.serial = serial;
             this.user = user;
-            this.value = value;
+            this.recipe = recipe;
             this.key = key;
             this.submittedNanos = submittedNanos;
         }
 
         public Bytes value() {
-            return value;
+            return recipe.bytes();
         }
 
         /** The idempotency key; null if it has none. */
@@ -119,7 +131,7 @@ public final class SubmittedValues {
 
         @Override
         public String toString() {
-            return "value " + serial + " of user " + user + " (" + value + ", " + outcome + ", "
+            return "value " + serial + " of user " + user + " (" + value() + ", " + outcome + ", "
                     + (delivered == null ? "not delivered" : "delivered at " + delivered) + ")";
         }
     }
@@ -171,7 +183,7 @@ public final class SubmittedValues {
 
     /** Notes that a user submits a value again under its key. */
     public Submission submitAgain(Submission before, int user, long nowNanos) {
-        return add(new Submission(submissions.size(), user, before.value, before.key, nowNanos));
+        return add(new Submission(submissions.size(), user, before.recipe, before.key, nowNanos));
     }
 
     /** The values under keys that were submitted last, at most {@code max}. */
@@ -189,13 +201,8 @@ public final class SubmittedValues {
         return submission;
     }
 
-    private Bytes newValue(int user, int bytes) {
-        byte[] value = new byte[bytes];
-        long serial = submissions.size();
-        for (int i = 0; i < bytes; i++) {
-            value[i] = i < 8 ? (byte) (serial >>> (56 - 8 * i)) : (byte) (serial + user + i);
-        }
-        return Bytes.wrap(value);
+    private Recipe newValue(int user, int bytes) {
+        return new Recipe(submissions.size(), user, bytes);
     }
 
     /**
@@ -206,7 +213,7 @@ public final class SubmittedValues {
     public void delivered(SessionId session, Bytes value, Position position, long keysRememberedSince) {
         long serial = serial(value);
         checks.that(
-                serial >= 0 && serial < submissions.size() && submissions.get((int) serial).value.equals(value),
+                serial >= 0 && serial < submissions.size() && submissions.get((int) serial).value().equals(value),
                 "S8",
                 "%s delivers a value that nobody submitted",
                 position);
