@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -190,20 +189,6 @@ class ReaderThreadTests {
         try (ServerSocket learner = learner();
                 ReaderThread _ = reader(learner, ServiceCalls.plain(), new SessionId(5, 2))) {
             assertThat(serve(learner, 7)).contains("&client=5%2F2");
-        }
-    }
-
-    @Test
-    void aConnectionThatWasClosedIsMadeAgainOnlyAfterAPause() throws Exception {
-        try (ServerSocket learner = learner(); ReaderThread _ = reader(learner)) {
-            serve(learner, 7);
-            long began = System.nanoTime();
-            for (int instance = 8; instance < 58; instance++) {
-                close(4_500);
-                serve(learner, instance);
-            }
-
-            assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofMillis(50 * 10));
         }
     }
 

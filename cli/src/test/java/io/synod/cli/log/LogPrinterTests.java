@@ -7,6 +7,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Rest;
 import io.synod.cluster.ServiceCalls;
+import io.synod.internal.read.Disconnection;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LogFeed;
 import java.io.ByteArrayOutputStream;
@@ -17,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -182,5 +184,29 @@ class LogPrinterTests {
 
         assertThat(tail("1", true, 1, ValueFormat.TEXT)).isEqualTo("6:0\tmore\n");
         assertThat(err.toString().lines()).hasSize(2);
+    }
+
+    /** The thread is interrupted when the connection has ended, so only a feed that then waits can throw. */
+    @Test
+    void theFeedPausesAfterAConnectionThatWasClosed() {
+        learner.sends();
+        LogFeed.Consumer interrupting = new LogFeed.Consumer() {
+            @Override
+            public void value(long instance, int index, ByteBuffer value) {}
+
+            @Override
+            public void complete(long next) {}
+
+            @Override
+            public void disconnected(Disconnection why) {
+                Thread.currentThread().interrupt();
+            }
+        };
+        try (LogFeed feed = LogFeed.at(new Learners(ServiceCalls.plain(), List.of(learner.address())), null, "1")) {
+            assertThatThrownBy(() -> feed.read(TimeUnit.SECONDS.toNanos(20), interrupting))
+                    .isInstanceOf(InterruptedException.class);
+        } finally {
+            var _ = Thread.interrupted();
+        }
     }
 }
