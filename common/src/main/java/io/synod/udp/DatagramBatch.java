@@ -17,11 +17,16 @@ public final class DatagramBatch {
     /** One byte more than the largest payload, to distinguish a datagram that was cut from one that just fits. */
     static final int ROOM_BYTES = 65_508;
 
+    /** How many datagrams Linux hands over in one call at most: a batch has so many places beyond its bound. */
+    private static final int RECEIVED_TOGETHER_MAX = 128;
+
+    private final int datagramsMax;
     private final ByteBuffer memory;
     private final ByteBuffer view;
     private final int[] ends;
     private final @Nullable SocketAddress[] addresses;
     private final boolean[] actedOn;
+    private long pointer;
     private int size;
     private int handled;
 
@@ -34,11 +39,12 @@ public final class DatagramBatch {
             throw new IllegalArgumentException("a batch must have room for at least 1 datagram and " + ROOM_BYTES
                     + " bytes, not " + datagramsMax + " and " + bytesMax);
         }
+        this.datagramsMax = datagramsMax;
         memory = ByteBuffer.allocateDirect(bytesMax);
         view = memory.duplicate();
-        ends = new int[datagramsMax];
-        addresses = new @Nullable SocketAddress[datagramsMax];
-        actedOn = new boolean[datagramsMax];
+        ends = new int[datagramsMax + RECEIVED_TOGETHER_MAX];
+        addresses = new @Nullable SocketAddress[datagramsMax + RECEIVED_TOGETHER_MAX];
+        actedOn = new boolean[datagramsMax + RECEIVED_TOGETHER_MAX];
     }
 
     /** How many datagrams it holds. */
@@ -69,7 +75,7 @@ public final class DatagramBatch {
         if (index >= size) {
             throw new IndexOutOfBoundsException("datagram " + index + " of " + size);
         }
-        return view.limit(ends[index]).position(index == 0 ? 0 : ends[index - 1]);
+        return view.limit(ends[index]).position(start(index));
     }
 
     /** Hands each datagram to a handler, in order. */
@@ -92,7 +98,7 @@ public final class DatagramBatch {
 
     /** Copies a datagram into the batch; returns false, and copies nothing, if it does not fit any more. */
     public boolean add(ByteBuffer datagram, SocketAddress to) {
-        if (size == ends.length || datagram.remaining() > memory.remaining()) {
+        if (size >= datagramsMax || datagram.remaining() > memory.remaining()) {
             return false;
         }
         memory.put(datagram);
@@ -102,13 +108,13 @@ public final class DatagramBatch {
 
     /** Returns whether there is room for one more datagram of any size. */
     boolean hasRoom() {
-        return size < ends.length && memory.remaining() >= ROOM_BYTES;
+        return size < datagramsMax && memory.remaining() >= ROOM_BYTES;
     }
 
     /**
      * Receives one datagram into the batch, which must have room.
      *
-     * @return the datagram's length, or -1 if there is none; one longer than {@code bytesMax} is not kept
+     * @return 0; 1 if it is longer than {@code bytesMax} and is not kept; -1 if none waits
      */
     int receive(DatagramChannel channel, int bytesMax) throws IOException {
         int start = memory.position();
@@ -119,10 +125,60 @@ public final class DatagramBatch {
         int length = memory.position() - start;
         if (length > bytesMax) {
             memory.position(start);
-        } else {
-            append(source);
+            return 1;
         }
-        return length;
+        append(source);
+        return 0;
+    }
+
+    /**
+     * Takes datagrams of one source that the system has put behind those of the batch.
+     *
+     * @param bytes their length together
+     * @param eachBytes the length of each but the last
+     * @return how many are not kept, because they are longer than {@code bytesMax}
+     */
+    int received(int bytes, int eachBytes, int bytesMax, SocketAddress source) {
+        if (eachBytes > bytesMax) {
+            return Math.ceilDiv(bytes, eachBytes);
+        }
+        int end = memory.position() + bytes;
+        do {
+            memory.position(Math.min(end, memory.position() + eachBytes));
+            append(source);
+        } while (memory.position() < end && size < ends.length);
+        return 0;
+    }
+
+    /**
+     * Returns how many datagrams from one on make a run, 1 or more: they have one destination, together the size of one
+     * datagram at most, and all but the last have the same length.
+     */
+    int runFrom(int first, int countMax) {
+        int eachBytes = length(first);
+        int end = first + 1;
+        while (end < size && end - first < countMax && length(end - 1) == eachBytes && length(end) <= eachBytes
+                && length(end) > 0 && ends[end] - start(first) < ROOM_BYTES && address(end).equals(address(first))) {
+            end++;
+        }
+        return end - first;
+    }
+
+    /** Where a datagram begins in the memory, or where the next would. */
+    int start(int index) {
+        return index == 0 ? 0 : ends[index - 1];
+    }
+
+    int length(int index) {
+        return ends[index] - start(index);
+    }
+
+    /** The address of the memory, for native calls. */
+    long pointer() {
+        if (pointer == 0) {
+            pointer = SocketCalls.addressOf(memory);
+        }
+        return pointer;
     }
 
     private void append(SocketAddress address) {

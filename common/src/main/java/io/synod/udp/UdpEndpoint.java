@@ -37,7 +37,7 @@ public final class UdpEndpoint implements AutoCloseable {
 
     /** What an open endpoint holds. */
     private record Socket(DatagramChannel channel, Selector selector, SelectionKey key, InetSocketAddress local,
-            int receiveBufferBytes, int sendBufferBytes, FloodGuard guard) {}
+            int receiveBufferBytes, int sendBufferBytes, FloodGuard guard, Offload offload) {}
 
     private final UdpSettings settings;
     private final LongSupplier nanoClock;
@@ -93,7 +93,8 @@ public final class UdpEndpoint implements AutoCloseable {
             socket = new Socket(channel, selector, key, local, channel.getOption(StandardSocketOptions.SO_RCVBUF),
                     channel.getOption(StandardSocketOptions.SO_SNDBUF),
                     new FloodGuard(channel, selector, key, sourceSockets, this::drain, settings.receiveBufferBytes(),
-                            nanoClock));
+                            nanoClock),
+                    new Offload(local, settings.offload()));
         } catch (IOException e) {
             channel.close();
             throw e;
@@ -120,6 +121,23 @@ public final class UdpEndpoint implements AutoCloseable {
     public int sendBufferBytesGranted() {
         Socket s = socket;
         return s == null ? 0 : s.sendBufferBytes;
+    }
+
+    /** Returns in words how datagrams reach the system: by offload, or by NIO and why. */
+    public String path() {
+        Socket s = socket;
+        return s == null ? "none (the socket is closed)" : s.offload.path();
+    }
+
+    /** Returns whether many datagrams are sent and received in one system call. */
+    public boolean offloads() {
+        Socket s = socket;
+        return s != null && s.offload.isOn();
+    }
+
+    /** Tells a listener the {@link #path} of the open socket once it is chosen, and whenever it changes, on any thread. */
+    public void watchPath(Consumer<String> listener) {
+        require().offload.watch(listener);
     }
 
     /** Returns the newest error of the network, for people to read. */
@@ -156,6 +174,7 @@ public final class UdpEndpoint implements AutoCloseable {
             if (s.guard.isOn()) {
                 s.guard.receive(batch, settings.batchDatagramsMax());
             } else {
+                s.offload.adopt();
                 drain(s.channel, batch, settings.batchDatagramsMax());
             }
         } catch (ClosedChannelException e) {
@@ -173,14 +192,17 @@ public final class UdpEndpoint implements AutoCloseable {
 
     private boolean drain(DatagramChannel channel, DatagramBatch batch, int datagramsMax)
             throws ClosedChannelException {
+        Socket s = socket;
+        OffloadSocket offloaded = s != null && s.channel.equals(channel) ? s.offload.socket() : null;
         while (batch.size() < datagramsMax && batch.hasRoom()) {
             try {
-                int length = batch.receive(channel, settings.datagramBytesMax());
-                if (length < 0) {
+                int oversize = offloaded == null ? batch.receive(channel, settings.datagramBytesMax())
+                        : offloaded.receive(batch, settings.datagramBytesMax());
+                if (oversize < 0) {
                     return true;
                 }
-                if (length > settings.datagramBytesMax()) {
-                    counters.oversize.increment();
+                if (oversize > 0) {
+                    counters.oversize.add(oversize);
                 }
             } catch (ClosedChannelException e) {
                 throw e;
@@ -225,22 +247,26 @@ public final class UdpEndpoint implements AutoCloseable {
         long bytes = 0;
         int sent = 0;
         int n = batch.size();
-        for (int i = 0; i < n; i++) {
-            ByteBuffer payload = batch.payload(i);
-            int length = payload.remaining();
+        int i = 0;
+        while (i < n) {
+            int count = 1;
             try {
-                if (s.channel.send(payload, batch.address(i)) < length && !sendWhenWritable(s, batch, i)) {
+                int together = s.offload.send(batch, i);
+                if (together == 0 && s.channel.send(batch.payload(i), batch.address(i)) < batch.length(i)
+                        && !sendWhenWritable(s, batch, i)) {
                     counters.sendDropped.add(n - i);
                     break;
                 }
-                sent++;
-                bytes += length;
+                count = Math.max(1, together);
+                sent += count;
+                bytes += batch.start(i + count) - batch.start(i);
             } catch (ClosedChannelException e) {
                 throw new UncheckedIOException("the UDP endpoint for " + settings.bind() + " was closed", e);
             } catch (IOException e) {
                 counters.sendErrors.increment();
                 lastError = "send to " + batch.address(i) + ": " + e.getMessage();
             }
+            i += count;
         }
         counters.sent.add(sent);
         counters.sentBytes.add(bytes);
@@ -309,6 +335,7 @@ public final class UdpEndpoint implements AutoCloseable {
             return;
         }
         socket = null;
+        s.offload.close();
         try {
             for (SelectionKey key : s.selector.keys()) {
                 key.channel().close();

@@ -13,9 +13,10 @@ import java.net.InetSocketAddress;
  * @param batchDatagramsMax how many datagrams are received or sent together at most
  * @param batchBytesMax how many bytes are received or sent together at most
  * @param sendWaitNanosMax how long to wait for a full send buffer before the rest of a batch is dropped
+ * @param offload whether many datagrams are sent and received in one system call, where the system can
  */
 public record UdpSettings(InetSocketAddress bind, int receiveBufferBytes, int sendBufferBytes, int datagramBytesMax,
-        int batchDatagramsMax, int batchBytesMax, long sendWaitNanosMax) {
+        int batchDatagramsMax, int batchBytesMax, long sendWaitNanosMax, boolean offload) {
 
     public static final int RECEIVE_BUFFER_BYTES = 8 << 20;
     public static final int SEND_BUFFER_BYTES = 4 << 20;
@@ -26,27 +27,37 @@ public record UdpSettings(InetSocketAddress bind, int receiveBufferBytes, int se
     /** Returns settings with the default bounds. */
     public static UdpSettings of(InetSocketAddress bind) {
         return new UdpSettings(bind, RECEIVE_BUFFER_BYTES, SEND_BUFFER_BYTES, ProtocolLimits.DATAGRAM_BYTES_MAX,
-                BATCH_DATAGRAMS_MAX, BATCH_BYTES_MAX, SEND_WAIT_NANOS_MAX);
+                BATCH_DATAGRAMS_MAX, BATCH_BYTES_MAX, SEND_WAIT_NANOS_MAX, false);
     }
 
     public UdpSettings withReceiveBufferBytes(int bytes) {
         return new UdpSettings(bind, bytes, sendBufferBytes, datagramBytesMax, batchDatagramsMax, batchBytesMax,
-                sendWaitNanosMax);
+                sendWaitNanosMax, offload);
     }
 
     public UdpSettings withSendBufferBytes(int bytes) {
         return new UdpSettings(bind, receiveBufferBytes, bytes, datagramBytesMax, batchDatagramsMax, batchBytesMax,
-                sendWaitNanosMax);
+                sendWaitNanosMax, offload);
     }
 
     public UdpSettings withDatagramBytesMax(int bytes) {
         return new UdpSettings(bind, receiveBufferBytes, sendBufferBytes, bytes, batchDatagramsMax, batchBytesMax,
-                sendWaitNanosMax);
+                sendWaitNanosMax, offload);
     }
 
     public UdpSettings withBatchDatagramsMax(int datagrams) {
         return new UdpSettings(bind, receiveBufferBytes, sendBufferBytes, datagramBytesMax, datagrams, batchBytesMax,
-                sendWaitNanosMax);
+                sendWaitNanosMax, offload);
+    }
+
+    /**
+     * Returns settings with or without offload. It is left out where no two datagrams fit into one system call.
+     *
+     * @param sentBytesMax the largest datagram that the node sends
+     */
+    public UdpSettings withOffload(boolean wanted, int sentBytesMax) {
+        return new UdpSettings(bind, receiveBufferBytes, sendBufferBytes, datagramBytesMax, batchDatagramsMax,
+                batchBytesMax, sendWaitNanosMax, wanted && 2 * sentBytesMax <= ProtocolLimits.DATAGRAM_BYTES_MAX);
     }
 
     /** A new, empty batch of the size that these settings allow. */

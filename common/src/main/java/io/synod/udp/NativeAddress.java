@@ -1,0 +1,93 @@
+package io.synod.udp;
+
+import io.synod.protocol.Mixing;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** A {@code sockaddr_in} or {@code sockaddr_in6} of Linux outside the heap. Not thread-safe. */
+final class NativeAddress {
+
+    /** The length of the larger of the two. */
+    static final int BYTES_MAX = 28;
+
+    private static final short AF_INET = 2;
+    private static final short AF_INET6 = 10;
+    private static final int INET_BYTES = 16;
+    private static final int PORT_AT = 2;
+    private static final int INET_AT = 4;
+    private static final int INET6_AT = 8;
+    private static final int SCOPE_AT = 24;
+
+    /** Where an address of IPv4 stands within the address of IPv6 that it is mapped to, after two bytes 0xFF. */
+    private static final int MAPPED_AT = INET6_AT + 12;
+
+    private static final int CACHED = 64;
+
+    private final ByteBuffer memory = SocketCalls.allocate(BYTES_MAX);
+    private final long pointer = SocketCalls.addressOf(memory);
+
+    /** Addresses of IPv4 that were read, by a hash of their first eight bytes, which hold all of them. */
+    private final long[] cachedBytes = new long[CACHED];
+
+    private final @Nullable InetSocketAddress[] cached = new @Nullable InetSocketAddress[CACHED];
+
+    long pointer() {
+        return pointer;
+    }
+
+    /** Returns what the system has written here; null if it is no address of the internet. */
+    @Nullable
+    InetSocketAddress read() throws UnknownHostException {
+        if (memory.getShort(0) == AF_INET6) {
+            byte[] host = bytes(INET6_AT, 16);
+            int scope = memory.getInt(SCOPE_AT);
+            return at(scope == 0 ? InetAddress.getByAddress(host) : Inet6Address.getByAddress(null, host, scope));
+        }
+        if (memory.getShort(0) != AF_INET) {
+            return null;
+        }
+        long all = memory.getLong(0);
+        int slot = (int) Mixing.mix(all) & (CACHED - 1);
+        if (cachedBytes[slot] != all) {
+            cached[slot] = at(InetAddress.getByAddress(bytes(INET_AT, 4)));
+            cachedBytes[slot] = all;
+        }
+        return cached[slot];
+    }
+
+    private byte[] bytes(int from, int length) {
+        byte[] bytes = new byte[length];
+        memory.get(from, bytes);
+        return bytes;
+    }
+
+    private InetSocketAddress at(InetAddress host) {
+        return new InetSocketAddress(host, (memory.get(PORT_AT) & 0xFF) << Byte.SIZE | memory.get(PORT_AT + 1) & 0xFF);
+    }
+
+    /**
+     * Writes an address for a socket of IPv4 or IPv6.
+     *
+     * @return its length in bytes; 0 if such a socket does not reach it
+     */
+    int write(InetSocketAddress address, boolean inet6) {
+        InetAddress host = address.getAddress();
+        if (host == null || !inet6 && host instanceof Inet6Address) {
+            return 0;
+        }
+        memory.put(0, new byte[BYTES_MAX]).putShort(0, inet6 ? AF_INET6 : AF_INET)
+                .put(PORT_AT, (byte) (address.getPort() >>> Byte.SIZE)).put(PORT_AT + 1, (byte) address.getPort());
+        if (host instanceof Inet6Address scoped) {
+            memory.put(INET6_AT, host.getAddress()).putInt(SCOPE_AT, scoped.getScopeId());
+        } else if (inet6) {
+            memory.putShort(MAPPED_AT - Short.BYTES, (short) -1).put(MAPPED_AT, host.getAddress());
+        } else {
+            memory.put(INET_AT, host.getAddress());
+        }
+        return inet6 ? BYTES_MAX : INET_BYTES;
+    }
+}

@@ -1,0 +1,145 @@
+package io.synod.udp;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.channels.ClosedChannelException;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the path of an endpoint's datagrams: {@link OffloadSocket} where the system has it, and otherwise NIO, with one
+ * system call a datagram. NIO also serves until the native calls are linked, which happens beside the loop. Receiving and
+ * sending belong to one thread at a time; the rest to any.
+ */
+final class Offload {
+
+    private static final String SEGMENTS = "UDP_SEGMENT and UDP_GRO";
+    private static final String LINKING = "NIO (the native calls are being linked)";
+
+    /** With so many destinations that take no runs, none is sent any. */
+    private static final int EXCEPTED_MAX = 64;
+
+    private final InetSocketAddress local;
+
+    /** The destinations whose route has refused a run, such as one with a smaller MTU. */
+    private final Set<SocketAddress> excepted = new HashSet<>();
+
+    private volatile String path = LINKING;
+    private volatile boolean linked;
+    private volatile @Nullable OffloadSocket socket;
+    private Consumer<String> listener = _ -> {};
+    private boolean segments;
+    private boolean closed;
+
+    /** @param local where the endpoint's channel is bound */
+    Offload(InetSocketAddress local, boolean wanted) {
+        this.local = local;
+        String obstacle = wanted ? obstacle() : "offload is turned off, or datagrams are too large to gain from it";
+        if (obstacle == null) {
+            Thread.ofPlatform().daemon().name("paxos-offload").start(this::link);
+        } else {
+            path = "NIO (" + obstacle + ")";
+        }
+    }
+
+    private static @Nullable String obstacle() {
+        String processor = System.getProperty("os.arch");
+        if (!"Linux".equals(System.getProperty("os.name"))
+                || !("amd64".equals(processor) || "aarch64".equals(processor))) {
+            return "offload needs Linux on amd64 or aarch64";
+        }
+        // Without the option the first call would print a warning into the application's output.
+        return Offload.class.getModule().isNativeAccessEnabled() ? null
+                : "offload needs the Java option --enable-native-access";
+    }
+
+    private void link() {
+        try {
+            // The first call of a handle takes long too, and no descriptor is -1.
+            SocketCalls calls = new SocketCalls();
+            calls.recvmsg(-1, 0);
+            calls.sendmsg(-1, 0);
+            calls.getsockname(-1, 0, 0);
+            calls.setsockopt(-1, 0, 0, 0);
+            linked = true;
+        } catch (RuntimeException | LinkageError e) {
+            choose("NIO (the native calls cannot be linked: " + e + ")");
+        }
+    }
+
+    /** Turns to the native calls if they are ready. To be called only while no other socket shares the port. */
+    void adopt() {
+        if (linked) {
+            linked = false;
+            open();
+        }
+    }
+
+    private synchronized void open() {
+        try {
+            if (!closed) {
+                socket = new OffloadSocket(local);
+                segments = true;
+                choose(SEGMENTS);
+            }
+        } catch (IOException e) {
+            choose("NIO (" + e.getMessage() + ")");
+        }
+    }
+
+    /** What the channel must be read through; null for NIO. */
+    @Nullable
+    OffloadSocket socket() {
+        return socket;
+    }
+
+    /** Sends the run that begins with a datagram of a batch. Returns how many were sent; 0 if NIO is to send that one. */
+    int send(DatagramBatch batch, int first) throws ClosedChannelException {
+        OffloadSocket open = socket;
+        int count = open != null && segments ? batch.runFrom(first, OffloadSocket.SEGMENTS_MAX) : 1;
+        if (open == null || count == 1 || excepted.contains(batch.address(first))) {
+            return 0;
+        }
+        OffloadSocket.Sent sent = open.send(batch, first, count);
+        if (sent == OffloadSocket.Sent.NOT_ON_ROUTE || sent == OffloadSocket.Sent.UNSUPPORTED) {
+            excepted.add(batch.address(first));
+            segments = sent == OffloadSocket.Sent.NOT_ON_ROUTE && excepted.size() < EXCEPTED_MAX;
+            choose((segments ? SEGMENTS + ", but NIO to " + excepted.size() + " of the peers" : "NIO and UDP_GRO")
+                    + " (UDP_SEGMENT to " + batch.address(first) + " failed with errno " + open.errno() + ")");
+        }
+        return sent == OffloadSocket.Sent.ALL ? count : 0;
+    }
+
+    private synchronized void choose(String chosen) {
+        path = chosen;
+        listener.accept(chosen);
+    }
+
+    /** The path in words, with the reason where it is not the fast one. */
+    String path() {
+        return path;
+    }
+
+    boolean isOn() {
+        return path.startsWith(SEGMENTS);
+    }
+
+    /** Tells a listener the path once it is chosen, and whenever it changes. */
+    synchronized void watch(Consumer<String> newListener) {
+        listener = newListener;
+        if (!path.equals(LINKING)) {
+            listener.accept(path);
+        }
+    }
+
+    synchronized void close() {
+        closed = true;
+        OffloadSocket open = socket;
+        if (open != null) {
+            open.close();
+        }
+    }
+}
