@@ -3,6 +3,7 @@ package io.synod.acceptor;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.codec.MessageSize;
+import io.synod.protocol.entry.Envelopes;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptedEntry;
@@ -236,7 +237,7 @@ final class AcceptedBatches {
             boolean isRead = pages.inMemory(instance) == null;
             Accepted entry = get(instance);
             if (entry != null) {
-                Accepted answer = request.values() ? entry : vote(entry);
+                Accepted answer = !request.values() ? vote(entry) : request.envelopes() ? envelopes(entry) : entry;
                 effects.send(to, answer);
                 // A vote that is read back costs as much as its batch.
                 bytesLeft -= isRead ? MessageSize.of(entry) : MessageSize.of(answer);
@@ -247,6 +248,13 @@ final class AcceptedBatches {
     /** Returns an accepted without its batch. */
     static Accepted vote(Accepted accepted) {
         return new Accepted(accepted.ballot(), accepted.instance(), accepted.checksum(), null);
+    }
+
+    /** Returns an accepted with the envelopes in the place of its batch, where that saves something. */
+    static Accepted envelopes(Accepted accepted) {
+        Bytes envelopes = Envelopes.of(batchOf(accepted));
+        return envelopes == null ? accepted
+                : new Accepted(accepted.ballot(), accepted.instance(), accepted.checksum(), envelopes, true);
     }
 
     /** Returns the batch of an accepted that is kept, which always has one. */

@@ -1,6 +1,5 @@
 package io.synod.acceptor;
 
-import io.synod.acceptor.Registrations.Recipient;
 import io.synod.acceptor.Registrations.Registration;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Levels;
@@ -49,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  * {@link Trimming} drops what learners have.
  */
 public class Acceptor implements Role {
+
+    /** A link paces an answer, so there it may be longer than what a receive buffer takes at once. */
+    private static final int PACED_REPLY_BYTES = 1 << 20;
 
     private final AcceptorSettings settings;
     private final AcceptorRules rules;
@@ -99,7 +101,8 @@ public class Acceptor implements Role {
         this.random = random;
         peers = new Peers(settings.id(), settings.layout());
         registrations = new Registrations(settings.clientsMax(), peers.proposersAndLearners());
-        formation = new LogFormation(settings.id(), rules, settings.configured(Levels.CURRENT), settings.continuation(),
+        formation = new LogFormation(settings.id(), rules, settings.configured(settings.formingLevel()),
+                settings.continuation(),
                 recovered);
         accepted = new AcceptedBatches(settings, recovered);
         highestDurable = accepted.highest();
@@ -337,10 +340,11 @@ public class Acceptor implements Role {
         accepted.put(now);
         counters.accepts++;
         effects.write(new AcceptorWrite.BatchAccepted(instance, promised, accept.value()));
-        Accepted vote = AcceptedBatches.vote(now);
-        for (Recipient recipient : registrations.forAccepted(proposer)) {
-            effects.send(recipient.node(), recipient.batches() ? now : vote);
-        }
+        registrations.send(now, proposer, effects);
+    }
+
+    private boolean hasLinks() {
+        return memberships != null && memberships.newest().level() >= Levels.LINKS;
     }
 
     private boolean hasRoom(Accept accept) {
@@ -412,7 +416,11 @@ public class Acceptor implements Role {
             return;
         }
         counters.repeats++;
-        accepted.resend(from.node(), request, settings.resendInstancesMax(), settings.replyBytesMax(), effects);
+        // Envelopes can be written only at a level that has them.
+        ResendRequest served = hasLinks() ? request
+                : new ResendRequest(request.first(), request.last(), request.values());
+        int bytesMax = Math.max(settings.replyBytesMax(), hasLinks() ? PACED_REPLY_BYTES : 0);
+        accepted.resend(from.node(), served, settings.resendInstancesMax(), bytesMax, effects);
     }
 
     private void onRegisterLearner(Sender from, RegisterLearner request, long nowNanos, Effects effects) {
@@ -432,7 +440,7 @@ public class Acceptor implements Role {
             counters.foreign++;
             confirm(from.node(), false, effects);
         } else if (!registrations.register(from, request.logId(), request.values(),
-                nowNanos + settings.leaseNanos())) {
+                request.envelopes() && hasLinks(), nowNanos + settings.leaseNanos())) {
             counters.unregistered++;
         } else if (isVoting) {
             if (isConfigured && request.logId().isKnown()) {

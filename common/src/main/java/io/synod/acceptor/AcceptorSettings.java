@@ -1,6 +1,7 @@
 package io.synod.acceptor;
 
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.Levels;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.membership.Continuation;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param storedBytesMax how many bytes it stores before it refuses new instances
  * @param cachedBytesMax how many bytes of the newest batches stay in memory where a store has them too
  * @param continuation what a log that is formed takes over from a former one; null for nothing
+ * @param formingLevel the protocol level that a new log is formed with
  */
 public record AcceptorSettings(
         int id,
@@ -46,7 +48,8 @@ public record AcceptorSettings(
         int storedInstancesMax,
         long storedBytesMax,
         long cachedBytesMax,
-        @Nullable Continuation continuation) {
+        @Nullable Continuation continuation,
+        int formingLevel) {
 
     public AcceptorSettings {
         if (quorums.acceptors() != layout.acceptorIds().count()) {
@@ -58,6 +61,7 @@ public record AcceptorSettings(
         SettingRange.requireBetween("trimMin", trimMin, Math.min(1, layout.learners()), trimQuorum);
         SettingRange.requireAtLeast("heartbeatIntervalNanos", heartbeatIntervalNanos, 1);
         SettingRange.requireBetween("leaseNanos", leaseNanos, heartbeatIntervalNanos, Long.MAX_VALUE / 2);
+        SettingRange.requireBetween("formingLevel", formingLevel, Levels.OWN.lowest(), Levels.OWN.highest());
         SettingRange.requireAtLeast("clientsMax", clientsMax, 0);
         SettingRange.requireBetween("datagramBytesMax", datagramBytesMax, ProtocolLimits.DATAGRAM_BYTES_MIN,
                 ProtocolLimits.DATAGRAM_BYTES_MAX);
@@ -78,28 +82,28 @@ public record AcceptorSettings(
     public static AcceptorSettings of(int id, ClusterLayout layout, Quorums quorums) {
         return new AcceptorSettings(id, layout, quorums, layout.learnerMajority(), Math.min(1, layout.learners()),
                 50_000_000L, 3_000_000_000L, 1_024, ProtocolLimits.DATAGRAM_BYTES_MAX, 8, 4_096, 128 << 10, 1 << 20,
-                256L << 20, 256L << 10, null);
+                256L << 20, 256L << 10, null, Levels.OLDEST);
     }
 
     /** Sets how many learners must have what is trimmed, and how many where the acceptor is nearly full. */
     public AcceptorSettings withTrimQuorum(int learners, int min) {
         return new AcceptorSettings(id, layout, quorums, learners, min, heartbeatIntervalNanos, leaseNanos, clientsMax,
                 datagramBytesMax, promisePagesMax, resendInstancesMax, replyBytesMax, storedInstancesMax,
-                storedBytesMax, cachedBytesMax, continuation);
+                storedBytesMax, cachedBytesMax, continuation, formingLevel);
     }
 
     public AcceptorSettings withTiming(long intervalNanos, long learnerLeaseNanos) {
         return new AcceptorSettings(id, layout, quorums, trimQuorum, trimMin, intervalNanos, learnerLeaseNanos,
                 clientsMax,
                 datagramBytesMax, promisePagesMax, resendInstancesMax, replyBytesMax, storedInstancesMax,
-                storedBytesMax, cachedBytesMax, continuation);
+                storedBytesMax, cachedBytesMax, continuation, formingLevel);
     }
 
     public AcceptorSettings withClientsMax(int clients) {
         return new AcceptorSettings(id, layout, quorums, trimQuorum, trimMin, heartbeatIntervalNanos, leaseNanos,
                 clients,
                 datagramBytesMax, promisePagesMax, resendInstancesMax, replyBytesMax, storedInstancesMax,
-                storedBytesMax, cachedBytesMax, continuation);
+                storedBytesMax, cachedBytesMax, continuation, formingLevel);
     }
 
     public AcceptorSettings withDatagramBytesMax(int bytes) {
@@ -107,7 +111,7 @@ public record AcceptorSettings(
                 clientsMax,
                 bytes,
                 promisePagesMax, resendInstancesMax, replyBytesMax, storedInstancesMax, storedBytesMax, cachedBytesMax,
-                continuation);
+                continuation, formingLevel);
     }
 
     /** Bounds the answers to one prepare and to one resend request. */
@@ -115,27 +119,34 @@ public record AcceptorSettings(
         return new AcceptorSettings(id, layout, quorums, trimQuorum, trimMin, heartbeatIntervalNanos, leaseNanos,
                 clientsMax,
                 datagramBytesMax, pages, instances, bytes, storedInstancesMax, storedBytesMax, cachedBytesMax,
-                continuation);
+                continuation, formingLevel);
     }
 
     public AcceptorSettings withStored(int instances, long bytes) {
         return new AcceptorSettings(id, layout, quorums, trimQuorum, trimMin, heartbeatIntervalNanos, leaseNanos,
                 clientsMax,
                 datagramBytesMax, promisePagesMax, resendInstancesMax, replyBytesMax, instances, bytes, cachedBytesMax,
-                continuation);
+                continuation, formingLevel);
     }
 
     public AcceptorSettings withCachedBytes(long bytes) {
         return new AcceptorSettings(id, layout, quorums, trimQuorum, trimMin, heartbeatIntervalNanos, leaseNanos,
                 clientsMax,
                 datagramBytesMax, promisePagesMax, resendInstancesMax, replyBytesMax, storedInstancesMax,
-                storedBytesMax, bytes, continuation);
+                storedBytesMax, bytes, continuation, formingLevel);
     }
 
     /** Sets what a log that is formed takes over from a former one; null for nothing. */
     public AcceptorSettings withContinuation(@Nullable Continuation former) {
         return new AcceptorSettings(id, layout, quorums, trimQuorum, trimMin, heartbeatIntervalNanos, leaseNanos,
                 clientsMax, datagramBytesMax, promisePagesMax, resendInstancesMax, replyBytesMax, storedInstancesMax,
-                storedBytesMax, cachedBytesMax, former);
+                storedBytesMax, cachedBytesMax, former, formingLevel);
+    }
+
+    /** Sets the protocol level that a new log is formed with. It is part of the log id, so all acceptors need the same. */
+    public AcceptorSettings withFormingLevel(int level) {
+        return new AcceptorSettings(id, layout, quorums, trimQuorum, trimMin, heartbeatIntervalNanos, leaseNanos,
+                clientsMax, datagramBytesMax, promisePagesMax, resendInstancesMax, replyBytesMax, storedInstancesMax,
+                storedBytesMax, cachedBytesMax, continuation, level);
     }
 }

@@ -1,5 +1,6 @@
 package io.synod.acceptor;
 
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.StorageId;
@@ -15,6 +16,7 @@ import io.synod.role.Invariant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +62,7 @@ final class LogFormation {
     private final AcceptorRules rules;
     private final Peer[] peers;
     /** What a log is formed with, once the storage ids are known. */
-    private Membership configured;
+    private final Membership configured;
     private final @Nullable Continuation continuation;
     private final StorageId own;
     /** Whether nobody may build on its store: it has failed, or is of a log that ended. */
@@ -255,7 +257,11 @@ final class LogFormation {
     }
 
     private Memberships formed() {
-        return Memberships.formed(configured.formed(noted()), continuation);
+        return formedAt(configured.level());
+    }
+
+    private Memberships formedAt(int level) {
+        return Memberships.formed(configured.atLevel(level).formed(noted()), continuation);
     }
 
     private void join(Memberships memberships, Effects effects) {
@@ -267,10 +273,13 @@ final class LogFormation {
 
     /** Returns what an acceptor goes by whose store has the log that it formed and no memberships, as in format 1. */
     Memberships remembered() {
-        if (candidate().equals(logId)) {
-            return formed();
+        // The log id says at which level the log was formed, which need not be the level of new logs.
+        for (int level = Levels.OWN.lowest(); level <= Levels.OWN.highest(); level++) {
+            if (candidate().isKnown() && formedAt(level).logId().equals(logId)) {
+                return formedAt(level);
+            }
         }
-        return new Memberships(logId, LogId.UNKNOWN, configured.formed(noted()), 1, null, 1);
+        return new Memberships(logId, LogId.UNKNOWN, configured.atLevel(Levels.OLDEST).formed(noted()), 1, null, 1);
     }
 
     /**
@@ -279,8 +288,9 @@ final class LogFormation {
      */
     void onMemberships(Memberships memberships, Effects effects) {
         if (memberships.number() == 0) {
-            configured = configured.atLevel(memberships.newest().level());
-        } else if (status == Status.FORMING || isReplaceable()) {
+            return;
+        }
+        if (status == Status.FORMING || isReplaceable()) {
             told = memberships;
             if (status == Status.FORMING || memberships.number() > 1) {
                 joinIfNamed(memberships, effects);
@@ -481,10 +491,18 @@ final class LogFormation {
             Peer peer = peers[i];
             if (peer.answered && peer.logId.isKnown() && !peer.logId.equals(candidate)) {
                 stayOut("acceptor " + i + " knows log " + peer.logId + ", this acceptor can only form log " + candidate
-                        + ": an acceptor was restarted or wiped before the log was formed, or all were after");
+                        + (formsAtOtherLevel(peer.logId)
+                                ? ": they form logs at different protocol levels; give all the same version and"
+                                        + " paxos.cluster.forming-level"
+                                : ": an acceptor was restarted or wiped before the log was formed, or all were after"));
                 return;
             }
         }
+    }
+
+    private boolean formsAtOtherLevel(LogId named) {
+        return IntStream.rangeClosed(Levels.OWN.lowest(), Levels.OWN.highest())
+                .anyMatch(level -> formedAt(level).logId().equals(named));
     }
 
     private void stayOut(String why) {

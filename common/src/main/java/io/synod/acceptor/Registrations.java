@@ -3,6 +3,8 @@ package io.synod.acceptor;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
+import io.synod.protocol.message.Accepted;
+import io.synod.role.Effects;
 import io.synod.role.Sender;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,17 +24,14 @@ final class Registrations {
      * @param incarnation the incarnation that registered
      * @param logId the log it knows, or {@link LogId#UNKNOWN}
      * @param batches whether it wants batches, or only votes
+     * @param envelopes whether their envelopes will do
      * @param leaseEndNanos when it is forgotten
      */
-    record Registration(NodeId node, long incarnation, LogId logId, boolean batches, long leaseEndNanos) {}
+    record Registration(NodeId node, long incarnation, LogId logId, boolean batches, boolean envelopes,
+            long leaseEndNanos) {}
 
-    /**
-     * Whom an accepted goes to.
-     *
-     * @param node its node
-     * @param batches whether with the batch, or only as a vote
-     */
-    record Recipient(NodeId node, boolean batches) {}
+    /** Whom an accepted goes to, and with what. */
+    private record Recipient(NodeId node, boolean batches, boolean envelopes) {}
 
     private final int clientsMax;
     private List<NodeId> always;
@@ -59,17 +58,18 @@ final class Registrations {
     }
 
     /** Registers a node, or renews its lease; returns false if it is a client and there is no room. */
-    boolean register(Sender from, LogId logId, boolean batches, long leaseEndNanos) {
+    boolean register(Sender from, LogId logId, boolean batches, boolean envelopes, long leaseEndNanos) {
         Registration old = byNode.get(from.node());
         boolean isClient = from.node().type() == NodeType.CLIENT;
         if (old == null && isClient && clients >= clientsMax) {
             return false;
         }
-        byNode.put(from.node(), new Registration(from.node(), from.incarnation(), logId, batches, leaseEndNanos));
+        byNode.put(from.node(),
+                new Registration(from.node(), from.incarnation(), logId, batches, envelopes, leaseEndNanos));
         if (old == null && isClient) {
             clients++;
         }
-        if (old == null || old.batches() != batches) {
+        if (old == null || old.batches() != batches || old.envelopes() != envelopes) {
             relist();
         }
         return true;
@@ -99,15 +99,24 @@ final class Registrations {
     }
 
     /**
-     * Whom an accepted goes to, each node once: clients first, since they wait for the answer to what they submitted, then
+     * Sends an accepted to each node once: clients first, since they wait for the answer to what they submitted, then
      * learners, then the proposer unless it is one of them.
      */
-    List<Recipient> forAccepted(NodeId proposerNode) {
+    void send(Accepted whole, NodeId proposerNode, Effects effects) {
         if (!proposerNode.equals(proposer)) {
             proposer = proposerNode;
             relist();
         }
-        return forAccepted;
+        Accepted vote = AcceptedBatches.vote(whole);
+        Accepted envelopes = null;
+        for (Recipient recipient : forAccepted) {
+            if (recipient.batches() && recipient.envelopes()) {
+                envelopes = envelopes == null ? AcceptedBatches.envelopes(whole) : envelopes;
+                effects.send(recipient.node(), envelopes);
+            } else {
+                effects.send(recipient.node(), recipient.batches() ? whole : vote);
+            }
+        }
     }
 
     /** The nodes that a beacon goes to. */
@@ -136,11 +145,12 @@ final class Registrations {
         Set<NodeId> beacons = new LinkedHashSet<>(always);
         for (Registration registration : byNode.values()) {
             NodeId node = registration.node();
-            (node.type() == NodeType.CLIENT ? clientsFirst : others).add(new Recipient(node, registration.batches()));
+            (node.type() == NodeType.CLIENT ? clientsFirst : others)
+                    .add(new Recipient(node, registration.batches(), registration.envelopes()));
             beacons.add(node);
         }
         if (proposer != null && !byNode.containsKey(proposer)) {
-            others.add(new Recipient(proposer, false));
+            others.add(new Recipient(proposer, false, false));
         }
         clientsFirst.addAll(others);
         forAccepted = List.copyOf(clientsFirst);

@@ -24,11 +24,16 @@ final class Attempts {
 
     /** Sends a block, for the first time or again. */
     void send(Block block, long nowNanos, Effects effects) {
+        if (block.sends > 0 && !block.waiting && proposers.isOnItsWay(block, nowNanos)) {
+            // The link would leave this send out, so that it could never be refused.
+            return;
+        }
         if (block.sends > 0) {
             counters.resent(block.count);
         }
         send(block, block.entries, effects);
         block.onSent(last, nowNanos);
+        block.proposer = proposers.current();
     }
 
     /** Sends entries without values. */

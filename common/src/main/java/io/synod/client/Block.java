@@ -30,6 +30,9 @@ final class Block {
     long lastAttempt;
     long lastSentNanos;
 
+    /** The id of the proposer that it was sent to last. */
+    int proposer;
+
     /** Whether the last send was refused, so that the block waits to be sent again. */
     boolean waiting;
 

@@ -118,14 +118,14 @@ final class BlockSender {
     }
 
     /** Sends again what was refused, then what waits, as far as the windows allow. */
-    void send(SessionId session, int sessionWindow, long nowNanos, Effects effects) {
+    void send(SessionId session, int sessionWindow, int blockBytesMax, long nowNanos, Effects effects) {
         if (!window.isOpen(nowNanos)) {
             return;
         }
         int onTheWay = refusedWait ? resendRefused(nowNanos, effects) : outstanding.sealedValues();
         // No block may follow one whose contents were refused: it would never be delivered.
         if (!refusedWait && !(contentsRefused && outstanding.isAnyRejected())) {
-            sendNew(session, sessionWindow, onTheWay, nowNanos, effects);
+            sendNew(session, sessionWindow, onTheWay, blockBytesMax, nowNanos, effects);
         }
     }
 
@@ -160,14 +160,15 @@ final class BlockSender {
                 && nowNanos - outstanding.oldestNanos() > settings.deadlineNanos() - resendTimeout.nanosAfter(0);
     }
 
-    private void sendNew(SessionId session, int sessionWindow, int onTheWay, long nowNanos, Effects effects) {
+    private void sendNew(SessionId session, int sessionWindow, int onTheWay, int blockBytesMax, long nowNanos,
+            Effects effects) {
         int valuesRoom = Math.min(window.values() - onTheWay, sessionWindow - outstanding.sealedValues());
         while (valuesRoom > 0 && outstanding.waitingValues() > 0) {
             long bytesRoom = settings.windowBytes() - outstanding.sealedBytes();
             if (bytesRoom <= 0) {
                 return;
             }
-            Block block = outstanding.seal(session, valuesRoom, Math.min(bytesRoom, settings.blockBytesMax()));
+            Block block = outstanding.seal(session, valuesRoom, Math.min(bytesRoom, blockBytesMax));
             valuesRoom -= block.count;
             send(block, nowNanos, effects);
         }

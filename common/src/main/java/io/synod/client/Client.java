@@ -32,6 +32,7 @@ import io.synod.protocol.message.Located;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.SubmitRefused;
 import io.synod.role.Effects;
+import io.synod.role.Links;
 import io.synod.role.Output;
 import io.synod.role.Role;
 import io.synod.role.Sender;
@@ -69,6 +70,7 @@ public final class Client implements Role {
     private final Effects learnerEffects = new Effects();
 
     private @Nullable Memberships memberships;
+    private Links links = Links.NONE;
     private Learner learner;
     private boolean learnerStarted;
     private long learnerRestartNanos = Long.MAX_VALUE;
@@ -106,7 +108,15 @@ public final class Client implements Role {
     private Learner newLearner() {
         Learner made = new Learner(settings.learner(), LearnerRecovery.empty(StorageId.UNKNOWN), random);
         made.showDecided(follows);
+        made.useLinks(links);
         return made;
+    }
+
+    @Override
+    public void useLinks(Links newLinks) {
+        links = newLinks;
+        proposers.useLinks(links);
+        learner.useLinks(links);
     }
 
     @Override

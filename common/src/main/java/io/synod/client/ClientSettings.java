@@ -19,7 +19,8 @@ import io.synod.role.SettingRange;
  * @param windowBytes how many bytes a lane may have in blocks and not delivered; one block may exceed it
  * @param queueValuesMax how many values a lane may have waiting for room in the window
  * @param queueBytesMax how many bytes a lane may have waiting; one value may exceed it
- * @param blockBytesMax how long a block of several values may be, so that a submit fits into a datagram
+ * @param blockBytesMax how long a block of several values may be, so that a submit fits into a datagram; links allow
+ *     {@linkplain io.synod.role.Links#batchBytes more}
  * @param valueBytesMax how long a value may be
  * @param deadlineNanos how long a value waits for its outcome at most; {@link Long#MAX_VALUE} for never
  * @param idleNanos after how long without a value the client leaves; {@link Long#MAX_VALUE} for never

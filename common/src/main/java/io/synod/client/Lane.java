@@ -8,6 +8,7 @@ import io.synod.protocol.SessionLimits;
 import io.synod.protocol.entry.EntryWriter;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.role.Effects;
+import io.synod.role.LinkWait;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,8 @@ final class Lane {
     private final OutstandingValues outstanding;
     private final ResendTimer timer;
     private final BlockSender sender;
+
+    private final LinkWait linkWait = new LinkWait();
 
     private State state = State.IDLE;
     private SessionId session = NO_SESSION;
@@ -233,6 +236,7 @@ final class Lane {
             return;
         }
         closeIfHeadIsRejected(nowNanos);
+        waitForLink(nowNanos);
         boolean timedOut = timer.isDue(nowNanos);
         if (timedOut) {
             proposers.onTimeout(nowNanos, resendTimeout.nanosAfter(0));
@@ -243,7 +247,16 @@ final class Lane {
         }
         sender.resendOvertaken(nowNanos, effects);
         if (state == State.OPEN) {
-            sender.send(session, window, nowNanos, effects);
+            sender.send(session, window, proposers.blockBytes(settings.blockBytesMax()), nowNanos, effects);
+        }
+    }
+
+    /** The time for the oldest block begins only when its link has brought it to the proposer. */
+    private void waitForLink(long nowNanos) {
+        Block head = outstanding.blocks().peekFirst();
+        if (state == State.OPEN && head != null && !head.waiting && timer.isDue(nowNanos)) {
+            timer.postponeTo(proposers.heldUntilNanos(linkWait, head, resendTimeout.nanosAfter(0),
+                    outstanding.sealedBytes(), nowNanos));
         }
     }
 

@@ -10,6 +10,8 @@ import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.Submit;
 import io.synod.protocol.message.SubmitRefused;
 import io.synod.role.Effects;
+import io.synod.role.LinkWait;
+import io.synod.role.Links;
 import java.util.Arrays;
 
 /**
@@ -31,6 +33,7 @@ final class ProposerChoice {
     private long answeredNanos;
     private long moves;
     private LogId logId = LogId.UNKNOWN;
+    private Links links = Links.NONE;
 
     /**
      * @param first the id of the proposer to begin with
@@ -51,6 +54,33 @@ final class ProposerChoice {
 
     NodeId node() {
         return layout.proposer(current);
+    }
+
+    void useLinks(Links newLinks) {
+        links = newLinks;
+    }
+
+    /** Returns how long a block of several values may be, given what fits into a datagram; in bytes. */
+    int blockBytes(int datagramShare) {
+        return links.batchBytes(node(), datagramShare);
+    }
+
+    /**
+     * Returns until when a block is not to be sent again, because a link has carried it; no later than now if that is over,
+     * or links are not used.
+     *
+     * @param bytes how many bytes the lane has sent that are not delivered
+     */
+    long heldUntilNanos(LinkWait wait, Block block, long answerNanos, long bytes, long nowNanos) {
+        // The leader may have a single line to all acceptors, and one of these passes the batch on.
+        long onward = bytes * (layout.acceptors() + 1);
+        return links.areUsed() ? wait.dueNanos(links.to(node()), block.lastSentNanos, answerNanos, onward, nowNanos)
+                : nowNanos;
+    }
+
+    /** Returns whether the link to the chosen proposer still carries the last send of a block. */
+    boolean isOnItsWay(Block block, long nowNanos) {
+        return block.proposer == current && links.to(node()).carries(block.lastSentNanos, nowNanos);
     }
 
     /** Chooses among other proposers from now on. */

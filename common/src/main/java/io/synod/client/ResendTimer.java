@@ -48,6 +48,11 @@ final class ResendTimer {
         }
     }
 
+    /** It is due at this time at the earliest. */
+    void postponeTo(long earliestNanos) {
+        dueNanos = Math.max(dueNanos, earliestNanos);
+    }
+
     /** It is due at this time at the latest. */
     void dueBy(long latestNanos) {
         dueNanos = Math.min(dueNanos, latestNanos);

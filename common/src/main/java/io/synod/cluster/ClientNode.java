@@ -69,7 +69,8 @@ public final class ClientNode implements AutoCloseable {
         SecureRandom secure = new SecureRandom();
         long incarnation = secure.nextLong() | 1;
         InetSocketAddress bind = new InetSocketAddress(InetAddress.ofLiteral(cluster.bindAddress()), 0);
-        UdpEndpoint endpoint = new UdpEndpoint(UdpSettings.of(bind));
+        UdpEndpoint endpoint =
+                new UdpEndpoint(UdpSettings.of(bind).withOffload(cluster.offloads(), cluster.datagramBytesMax()));
         PeerDirectory peers = new PeerDirectory(
                 cluster.addresses().addresses(), NameResolver.system(), (peer, before) -> {});
         UdpTransport transport = new UdpTransport(endpoint, peers);

@@ -5,6 +5,7 @@ import static io.synod.cluster.PaxosProperties.CONTINUES;
 import static io.synod.cluster.PaxosProperties.DATAGRAM_BYTES_MAX;
 import static io.synod.cluster.PaxosProperties.KEYS;
 import static io.synod.cluster.PaxosProperties.KEY_FILE;
+import static io.synod.cluster.PaxosProperties.OFFLOAD;
 import static io.synod.cluster.PaxosProperties.QUORUM_PHASE1;
 import static io.synod.cluster.PaxosProperties.QUORUM_PHASE2;
 import static io.synod.cluster.PaxosProperties.VALUE_BYTES_MAX;
@@ -281,6 +282,11 @@ public final class ClusterFile {
         return set == null
                 ? DatagramSizes.of(InetAddress.ofLiteral(isLocal() ? "127.0.0.1" : anyAddress()))
                 : set;
+    }
+
+    /** Whether many datagrams are to be sent and received in one system call, where the system can. */
+    public boolean offloads() {
+        return values.get(OFFLOAD);
     }
 
     /** Whether every node is reached through the loopback interface. */

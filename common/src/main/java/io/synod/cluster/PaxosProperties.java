@@ -15,6 +15,7 @@ import io.synod.cluster.ValueType.Text;
 import io.synod.cluster.ValueType.TextList;
 import io.synod.cluster.ValueType.Time;
 import io.synod.cluster.ValueType.Whole;
+import io.synod.protocol.Levels;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.SessionLimits;
@@ -74,6 +75,11 @@ public final class PaxosProperties {
             "paxos.cluster.continues", CLUSTER, new TextList(), "",
             "`LOG:INSTANCE` of each log that this one [continues](operations.md#too-many-are-lost), the newest"
                     + " first. A node with another value than the log's stops.");
+    public static final Property<Integer> FORMING_LEVEL = declare(
+            "paxos.cluster.forming-level", CLUSTER, new Whole(Levels.OWN.lowest(), Levels.OWN.highest()), null,
+            "The [protocol level](operations.md#upgrading) with which acceptors form a new log; all need the same."
+                    + " By default it is the newest, and the oldest for a log that continues another. An existing log"
+                    + " keeps its level.");
     public static final Property<Integer> QUORUM_PHASE1 = declare(
             "paxos.quorum.phase1", CLUSTER, Whole.ANY, null,
             "How many promises make a phase-1 quorum; by default a majority. With `phase2` it must exceed the"
@@ -224,6 +230,9 @@ public final class PaxosProperties {
     public static final Property<Integer> BATCH_DATAGRAMS_MAX = declare(
             "paxos.transport.batch-datagrams-max", ADVANCED, new Whole(1, 4_096), "" + UdpSettings.BATCH_DATAGRAMS_MAX,
             "How many datagrams are received or sent together.");
+    public static final Property<Boolean> OFFLOAD = declare(
+            "paxos.transport.offload", ADVANCED, new Flag(), "true",
+            "Sends and receives many datagrams in one system call, where Linux [can](operations.md#networks).");
     public static final Property<Integer> MAILBOX_TASKS_MAX = declare(
             "paxos.transport.mailbox-tasks-max", ADVANCED, new Whole(1, 1 << 20), "" + EventLoop.MAILBOX_TASKS_MAX,
             "How many calls from other threads may wait for the loop.");

@@ -51,6 +51,7 @@ final class AcceptorTracker {
     private long votedNanos;
     private long nextSourceCheckNanos;
     private boolean started;
+    private boolean envelopes;
 
     /** @param logId the log, if it is known already; else {@link LogId#UNKNOWN} */
     AcceptorTracker(LearnerSettings settings, LogId logId, RandomGenerator random) {
@@ -92,6 +93,19 @@ final class AcceptorTracker {
     /** The acceptor that is asked for batches. */
     int source() {
         return source;
+    }
+
+    /** Says whether the envelopes of batches will do, and tells the source at once if that is news. */
+    void askForEnvelopes(boolean wanted, long nowNanos) {
+        if (wanted != envelopes) {
+            envelopes = wanted;
+            registerAtOnce(source, nowNanos);
+        }
+    }
+
+    /** Whether the envelopes of batches will do. */
+    boolean asksForEnvelopes() {
+        return envelopes;
     }
 
     /** The highest watermark that anyone named, of the acceptors those of this learner's log. */
@@ -303,7 +317,7 @@ final class AcceptorTracker {
             if (nowNanos >= state.nextRegisterNanos) {
                 effects.send(
                         settings.layout().acceptor(acceptor),
-                        new RegisterLearner(logId, delivered, acceptor == source));
+                        new RegisterLearner(logId, delivered, acceptor == source, envelopes && acceptor == source));
                 state.registerSentNanos = nowNanos;
                 state.nextRegisterNanos = nowNanos + state.registerWaitNanos;
                 state.registerWaitNanos = Math.min(2 * state.registerWaitNanos, REGISTER_WAIT_NANOS_MAX);

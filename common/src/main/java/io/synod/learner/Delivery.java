@@ -66,6 +66,15 @@ final class Delivery {
         showsDecided = shown;
     }
 
+    boolean showsDecided() {
+        return showsDecided;
+    }
+
+    /** Says whether the batches that are delivered from now on are only envelopes, as they may be inside a client. */
+    void useEnvelopes(boolean envelopes) {
+        state.sessions().useEnvelopes(envelopes);
+    }
+
     /** Whether another instance may be delivered now: none is while a snapshot is written, of which it would change the state. */
     boolean hasRoom() {
         return snapshot == null && durable.hasRoom();

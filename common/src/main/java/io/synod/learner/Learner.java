@@ -21,6 +21,7 @@ import io.synod.protocol.message.Report;
 import io.synod.protocol.message.TrimState;
 import io.synod.protocol.message.Trimmed;
 import io.synod.role.Effects;
+import io.synod.role.Links;
 import io.synod.role.Role;
 import io.synod.role.Sender;
 import java.util.List;
@@ -63,6 +64,7 @@ public final class Learner implements Role {
     /** The members that decide the next instance: votes are counted, and acceptors asked, among them alone. */
     private @Nullable Membership members;
     private ClusterLayout layout;
+    private Links links = Links.NONE;
     private long formerRequests;
     private boolean isTracking;
     private boolean started;
@@ -102,6 +104,11 @@ public final class Learner implements Role {
     @Override
     public RoleType type() {
         return RoleType.LEARNER;
+    }
+
+    @Override
+    public void useLinks(Links newLinks) {
+        links = newLinks;
     }
 
     @Override
@@ -260,6 +267,14 @@ public final class Learner implements Role {
     /** Inside a client: whether every instance from the next one on is handed out as {@link Decided}. */
     public void showDecided(boolean shown) {
         delivery.showDecided(shown);
+        if (shown) {
+            window.dropEnvelopes();
+        }
+    }
+
+    /** Inside a client that is not followed nobody looks at values, so the envelopes of batches will do. */
+    private boolean takesEnvelopes() {
+        return settings.ownSessions() && !delivery.showsDecided() && links.areUsed();
     }
 
     /** The service has made all that was delivered up to an instance durable. */
@@ -460,8 +475,10 @@ public final class Learner implements Role {
             return;
         }
         acceptors.onVote(acceptor, nowNanos);
-        switch (window.offer(
-                acceptor, accepted.ballot(), accepted.instance(), accepted.checksum(), accepted.value())) {
+        // Envelopes that were asked for before the client was followed still count as a vote.
+        Bytes batch = accepted.envelopes() && !takesEnvelopes() ? null : accepted.value();
+        switch (window.offer(acceptor, accepted.ballot(), accepted.instance(), accepted.checksum(), batch,
+                accepted.envelopes())) {
             case TAKEN, NO_ROOM -> {}
             case LATE -> {
                 if (accepted.value() != null) {
@@ -491,6 +508,7 @@ public final class Learner implements Role {
     @Override
     public void onRound(long nowNanos, Effects effects) {
         if (!isStopped()) {
+            acceptors.askForEnvelopes(takesEnvelopes(), nowNanos);
             advance(nowNanos, effects);
         }
         if (!isStopped()) {
@@ -528,7 +546,7 @@ public final class Learner implements Role {
                     "instance " + window.next() + " is trimmed at too many acceptors for a quorum to show it", effects);
         }
         if (isRunning() && peerCatchUp.asksAcceptors()) {
-            repair.onRound(nowNanos, effects);
+            repair.onRound(links, nowNanos, effects);
         }
     }
 
@@ -541,6 +559,7 @@ public final class Learner implements Role {
                 stop(LearnerStopped.Reason.TWO_VALUES, window.breach(), effects);
                 return;
             }
+            delivery.useEnvelopes(window.tookEnvelopes());
             delivery.deliver(logId(), instance, window.takenChecksum(), batch, nowNanos, effects);
             peerCatchUp.checkSoon();
         }

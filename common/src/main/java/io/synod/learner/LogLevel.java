@@ -22,8 +22,8 @@ record LogLevel(int present, int next, long start) {
     /** Returns what holds once the next instance is applied. */
     LogLevel at(long instance, Bytes batch) {
         LogLevel now = instance >= start ? atLeast(next) : this;
-        if (instance == 1 && isOfTrial(batch)) {
-            return atLeast(Levels.TRIAL);
+        if (instance == 1 && hasLevelMark(batch)) {
+            return atLeast(Levels.LINKS);
         }
         LogEntry.Members change = LogEntry.Members.in(batch);
         return change == null || change.next().level() <= now.next ? now
@@ -35,8 +35,8 @@ record LogLevel(int present, int next, long start) {
         return level <= present ? this : new LogLevel(level, Math.max(level, next), start);
     }
 
-    private static boolean isOfTrial(Bytes first) {
-        EntryReader reader = new EntryReader(first, Levels.TRIAL);
-        return reader.next() instanceof LogEntry.Genesis && reader.next() instanceof LogEntry.Trial;
+    private static boolean hasLevelMark(Bytes first) {
+        EntryReader reader = new EntryReader(first, Levels.LINKS);
+        return reader.next() instanceof LogEntry.Genesis && reader.next() instanceof LogEntry.LevelMark;
     }
 }

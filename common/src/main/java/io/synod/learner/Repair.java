@@ -4,6 +4,7 @@ import io.synod.protocol.NodeId;
 import io.synod.protocol.message.Repropose;
 import io.synod.protocol.message.ResendRequest;
 import io.synod.role.Effects;
+import io.synod.role.Links;
 import io.synod.role.RoundTripEstimator;
 import java.util.List;
 
@@ -24,6 +25,7 @@ final class Repair {
     private final LearnerSettings settings;
     private final VoteWindow window;
     private final AcceptorTracker acceptors;
+    private final ComingBatches coming;
 
     /** How long a blocked head takes to become ready by itself: estimated like a round trip, only slower. */
     private final RoundTripEstimator blockedTime = new RoundTripEstimator(16, 16, 0, 0);
@@ -35,6 +37,7 @@ final class Repair {
     private long needlessNanos;
     private boolean needlessSeen;
 
+    private boolean overLinks;
     private boolean blocked;
     private long head;
     private long headSinceNanos;
@@ -59,6 +62,7 @@ final class Repair {
         this.settings = settings;
         this.window = window;
         this.acceptors = acceptors;
+        this.coming = new ComingBatches(settings.layout(), window, acceptors);
         this.proposers = settings.layout().proposerNodes();
     }
 
@@ -92,7 +96,8 @@ final class Repair {
     }
 
     /** To be called once a round, after all that is ready was taken out of the window. */
-    void onRound(long nowNanos, Effects effects) {
+    void onRound(Links links, long nowNanos, Effects effects) {
+        overLinks = links.areUsed();
         long next = window.next();
         if (overdue != 0 && next > overdue) {
             effects.output(new LearnerNotice.GapRepaired(gapFirst, overdue, nowNanos - gapSinceNanos));
@@ -109,6 +114,10 @@ final class Repair {
         }
         if (!blocked || head != next) {
             newHead(next, nowNanos);
+        }
+        if (overLinks && nowNanos >= dueNanos) {
+            boolean wasAsked = overdue != 0 && next <= askedLast;
+            dueNanos = coming.untilNanos(links, wasAsked ? askedNanos : headSinceNanos, wasAsked, nowNanos);
         }
         if (nowNanos >= dueNanos) {
             askAgain(known, nowNanos, effects);
@@ -205,10 +214,15 @@ final class Repair {
     private void askRange(long first, long last, boolean votes, long nowNanos, Effects effects) {
         int count = settings.layout().acceptors();
         int source = sourceOf(first, nowNanos);
+        coming.askedOf(source);
+        // A batch that is here is mostly the decided one: only the votes can tell, and they cost less.
+        boolean batches = !(overLinks && votes && window.hasBatch(first));
         for (int acceptor = 0; acceptor < count; acceptor++) {
             if (acceptor == source || votes && settings.layout().acceptorIds().contains(acceptor)
                     && acceptors.trimPoint(acceptor) < last) {
-                effects.send(settings.layout().acceptor(acceptor), new ResendRequest(first, last, acceptor == source));
+                boolean values = batches && acceptor == source;
+                effects.send(settings.layout().acceptor(acceptor),
+                        new ResendRequest(first, last, values, values && acceptors.asksForEnvelopes()));
                 requests++;
             }
         }

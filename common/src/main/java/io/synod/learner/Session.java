@@ -5,6 +5,7 @@ import io.synod.protocol.SessionId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.entry.LogEntry;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,6 +21,9 @@ final class Session {
      * @param key the digest of the idempotency key of a single value; null if it has none
      */
     record Buffered(LogEntry.Values values, @Nullable Digest key) {}
+
+    /** The numbers of a block, from {@code first} to before {@code end}. */
+    private record Numbers(long first, long end) {}
 
     final SessionId id;
     final long nonceHigh;
@@ -46,6 +50,10 @@ final class Session {
     /** What all sessions had been given up to then ({@link SessionTable}); counted only inside a client. */
     long sessionsCostThen;
 
+    /** How many bytes envelopes left out of each block that came too early; only inside a client. */
+    private @Nullable TreeMap<Numbers, Integer> leftOut;
+
+    private long leftOutBytes;
     private @Nullable TreeMap<Long, Buffered> buffered;
     private long bufferedBytes;
 
@@ -107,5 +115,25 @@ final class Session {
     /** Returns how many bytes of values are buffered, their lengths included. */
     long bufferedBytes() {
         return bufferedBytes;
+    }
+
+    /** Notes how many bytes the envelope of a block that came too early has left out. The same block counts once. */
+    void leaveOut(LogEntry.Values block, int bytes) {
+        if (bytes == 0) {
+            return;
+        }
+        if (leftOut == null) {
+            leftOut = new TreeMap<>(Comparator.comparingLong(Numbers::end).thenComparingLong(Numbers::first));
+        }
+        Integer before = leftOut.put(new Numbers(block.firstNumber(), block.endNumber()), bytes);
+        leftOutBytes += before == null ? bytes : bytes - before;
+    }
+
+    /** Returns how many bytes at most were left out of the values that are buffered. */
+    long leftOutBytes() {
+        while (leftOut != null && !leftOut.isEmpty() && leftOut.firstKey().end() <= next) {
+            leftOutBytes -= leftOut.pollFirstEntry().getValue();
+        }
+        return leftOutBytes;
     }
 }

@@ -66,7 +66,8 @@ final class SessionTable {
     private long sessionsCostBefore;
 
     // Of the instance that is applied now.
-    private int level = Levels.CURRENT;
+    private int level = Levels.OLDEST;
+    private boolean envelopes;
     private long instance;
     private int index;
     private boolean indexKnown;
@@ -158,10 +159,10 @@ final class SessionTable {
         }
         expire();
         keys.expire(instance, limits);
-        EntryReader reader = new EntryReader(batch, level);
+        EntryReader reader = new EntryReader(batch, level, envelopes);
         for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
             switch (entry) {
-                case LogEntry.Trial _, LogEntry.Members _ -> {}
+                case LogEntry.LevelMark _, LogEntry.Members _ -> {}
                 case LogEntry.Genesis genesis -> genesis(genesis, reader.ordinal());
                 case LogEntry.OpenSession open -> open(open, new SessionId(instance, reader.ordinal()));
                 case LogEntry.RenewSession renew -> use(renew.session());
@@ -171,8 +172,9 @@ final class SessionTable {
                         end(session, SessionEnded.Reason.CLOSED, true);
                     }
                 }
-                case LogEntry.Values values -> values(values, null);
-                case LogEntry.KeyedValue keyed -> values(keyed.value(), keys.named(keyed.key(), instance));
+                case LogEntry.Values values -> values(values, null, reader.leftOutBytes());
+                case LogEntry.KeyedValue keyed ->
+                        values(keyed.value(), keys.named(keyed.key(), instance), reader.leftOutBytes());
             }
         }
         if (reader.isMalformed()) {
@@ -183,6 +185,11 @@ final class SessionTable {
             askRenewals();
         }
         return runs;
+    }
+
+    /** Inside a client: says whether the batches from now on are {@link io.synod.protocol.entry.Envelopes}. */
+    void useEnvelopes(boolean areEnvelopes) {
+        envelopes = areEnvelopes;
     }
 
     /** Says which protocol level governs the instances from now on. */
@@ -261,11 +268,15 @@ final class SessionTable {
         return session;
     }
 
-    /** Takes values of a session; if there is a key, it is one value. */
-    private void values(LogEntry.Values values, @Nullable Digest key) {
+    /**
+     * Takes values of a session; if there is a key, it is one value.
+     *
+     * @param leftOutBytes how much longer they are in the batch, of which these are the envelopes
+     */
+    private void values(LogEntry.Values values, @Nullable Digest key, int leftOutBytes) {
         if (uses != null) {
             // What is buffered already may cut new values into pieces, but over all there are no more than twice as many.
-            sessionsCost += values.body().length() + 2 * SessionLimits.BUFFERED_OVERHEAD_BYTES;
+            sessionsCost += values.body().length() + leftOutBytes + 2 * SessionLimits.BUFFERED_OVERHEAD_BYTES;
         }
         Session session = use(values.session());
         if (session == null) {
@@ -282,7 +293,12 @@ final class SessionTable {
         if (values.endNumber() <= firstNew) {
             counters.duplicates += values.count();
         } else if (rules.waits(values.firstNumber(), next)) {
-            buffer(session, values, key);
+            session.leaveOut(values, leftOutBytes);
+            if (mayExceedBuffered(session, values)) {
+                end(session, SessionEnded.Reason.EVICTED, false);
+            } else {
+                buffer(session, values, key);
+            }
         } else {
             int known = (int) Math.max(0, firstNew - values.firstNumber());
             counters.duplicates += known;
@@ -290,6 +306,13 @@ final class SessionTable {
             session.next = Math.max(next, values.endNumber());
             deliverBuffered(session);
         }
+    }
+
+    /** Envelopes do not say how long each value is, so near the bound they do not show which part of a block is buffered. */
+    private static boolean mayExceedBuffered(Session session, LogEntry.Values values) {
+        long leftOutBytes = session.leftOutBytes();
+        return leftOutBytes > 0 && session.bufferedBytes() + leftOutBytes
+                + values.body().length() > SessionLimits.BUFFERED_BYTES_MAX;
     }
 
     private void deliver(LogEntry.Values values, @Nullable Digest key) {

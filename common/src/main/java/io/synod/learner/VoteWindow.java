@@ -39,6 +39,7 @@ final class VoteWindow {
         long batchChecksum;
         @Nullable
         Bytes batch;
+        boolean envelopes;
 
         Slot(int acceptors) {
             votes = new Ballot[acceptors];
@@ -65,7 +66,9 @@ final class VoteWindow {
     private long end = Long.MAX_VALUE;
     private long decidedMax;
     private long bytes;
+    private long batchMax;
     private long takenChecksum;
+    private boolean tookEnvelopes;
     private String breach = "";
 
     VoteWindow(LearnerSettings settings, LearnerRules rules) {
@@ -81,6 +84,7 @@ final class VoteWindow {
     void start(long first) {
         next = first;
         decidedMax = first - 1;
+        batchMax = first - 1;
         bytes = 0;
         Arrays.fill(ring, null);
     }
@@ -119,15 +123,19 @@ final class VoteWindow {
      * Takes a vote, and the batch if there is one.
      *
      * @param acceptor the id of the acceptor, below the number of acceptors
+     * @param envelopes whether {@code batch} is only the envelopes of the batch that the checksum names
      */
-    Offer offer(int acceptor, Ballot ballot, long instance, long checksum, @Nullable Bytes batch) {
+    Offer offer(int acceptor, Ballot ballot, long instance, long checksum, @Nullable Bytes batch, boolean envelopes) {
         if (instance < next) {
             return Offer.LATE;
+        }
+        if (batch != null) {
+            batchMax = Math.max(batchMax, instance);
         }
         if (instance > last()) {
             return Offer.BEYOND;
         }
-        if (batch != null && batch.checksum() != checksum) {
+        if (batch != null && !envelopes && batch.checksum() != checksum) {
             return Offer.DAMAGED;
         }
         Slot slot = slot(instance);
@@ -141,7 +149,7 @@ final class VoteWindow {
                     + " with different values";
             return Offer.TWO_VALUES;
         }
-        return batch == null || keep(slot, ballot, checksum, batch) ? Offer.TAKEN : Offer.NO_ROOM;
+        return batch == null || keep(slot, ballot, checksum, batch, envelopes) ? Offer.TAKEN : Offer.NO_ROOM;
     }
 
     /** Counts a vote; returns false if the instance is now decided with two batches. */
@@ -194,7 +202,7 @@ final class VoteWindow {
         return false;
     }
 
-    private boolean keep(Slot slot, Ballot ballot, long checksum, Bytes batch) {
+    private boolean keep(Slot slot, Ballot ballot, long checksum, Bytes batch, boolean envelopes) {
         if (slot.batchBallot != null && !ballot.isAbove(slot.batchBallot)) {
             return true;
         }
@@ -207,7 +215,36 @@ final class VoteWindow {
         slot.batch = batch;
         slot.batchBallot = ballot;
         slot.batchChecksum = checksum;
+        slot.envelopes = envelopes;
         return true;
+    }
+
+    /** Forgets the envelopes that wait: whole batches are needed from now on. */
+    void dropEnvelopes() {
+        for (Slot slot : ring) {
+            if (slot != null && slot.batch != null && slot.envelopes) {
+                bytes -= slot.batch.length();
+                slot.batch = null;
+                slot.batchBallot = null;
+            }
+        }
+    }
+
+    /** The highest instance of which a batch has come, also beyond the window. */
+    long batchMax() {
+        return batchMax;
+    }
+
+    /** Returns whether a batch of the instance is here, of any ballot. */
+    boolean hasBatch(long instance) {
+        Slot slot = find(instance);
+        return slot != null && slot.batch != null;
+    }
+
+    /** Returns the length of the batch that was decided in an instance, in bytes; 0 if no decision is known. */
+    long decidedBytes(long instance) {
+        Slot slot = find(instance);
+        return slot == null || slot.decided == null ? 0 : slot.decidedChecksum >>> Integer.SIZE;
     }
 
     /** Returns whether a quorum shows that the instance is decided. */
@@ -272,6 +309,7 @@ final class VoteWindow {
         bytes -= batch.length();
         slot.batch = null;
         takenChecksum = slot.batchChecksum;
+        tookEnvelopes = slot.envelopes;
         next++;
         return batch;
     }
@@ -299,6 +337,11 @@ final class VoteWindow {
     /** The checksum of the batch taken last. */
     long takenChecksum() {
         return takenChecksum;
+    }
+
+    /** Whether what was taken last is only the envelopes of its batch. */
+    boolean tookEnvelopes() {
+        return tookEnvelopes;
     }
 
     private @Nullable Slot find(long instance) {

@@ -37,7 +37,7 @@ final class Leadership {
     private final SubmitQueue queue;
     private final List<NodeId> acceptors;
     private List<NodeId> heartbeatTo;
-    private int level = Levels.CURRENT;
+    private int level = Levels.OLDEST;
 
     private Ballot ballot = Ballot.NONE;
     private boolean recovered;
@@ -76,7 +76,7 @@ final class Leadership {
     /** What every log begins with. */
     private Bytes genesis() {
         EntryWriter writer = new EntryWriter(64).genesis(new LogEntry.Genesis(settings.sessionLimits()));
-        return (level >= Levels.TRIAL ? writer.trial() : writer).take();
+        return (level >= Levels.LINKS ? writer.levelMark() : writer).take();
     }
 
     /** Proposes what there is at a protocol level. */
@@ -260,13 +260,13 @@ final class Leadership {
             propose(phaseOne, change.toBatch(), nowNanos, out);
         }
         fill(phaseOne, fillFirst, nowNanos, out);
-        int batchBytesMax = settings.batching().batchBytesMax();
         while (!queue.isEmpty() && pipeline.next() > fillFirst) {
+            int batchBytesMax = pipeline.batchBytes();
             boolean complete = queue.bytes() >= batchBytesMax || queue.values() >= settings.batching().valuesMax();
             if (!pipeline.hasRoom(Math.min(queue.bytes(), batchBytesMax), complete)) {
                 return;
             }
-            SubmitQueue.Batch batch = queue.take();
+            SubmitQueue.Batch batch = queue.take(batchBytesMax);
             valuesProposed += batch.values();
             propose(phaseOne, batch.bytes(), nowNanos, out);
         }

@@ -2,11 +2,14 @@ package io.synod.proposer;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.NodeId;
 import io.synod.protocol.message.Accept;
 import io.synod.protocol.message.AcceptRefused;
 import io.synod.protocol.message.Accepted;
 import io.synod.role.Effects;
 import io.synod.role.Invariant;
+import io.synod.role.Links;
+import java.util.List;
 
 /**
  * Phase 2 of one leadership: a ring of instances, {@code tail <= base <= next}. From {@code base} to {@code next} they are
@@ -24,6 +27,10 @@ final class Pipeline {
     private final CongestionWindow window;
     private final Retransmission retransmission;
 
+    private final List<NodeId> acceptorNodes;
+    private final int datagramShare;
+
+    private Links links = Links.NONE;
     private Ballot ballot = Ballot.NONE;
     private long last = Long.MAX_VALUE;
     private int undecided;
@@ -44,6 +51,23 @@ final class Pipeline {
         this.window = new CongestionWindow(
                 limits.bytesMin(), limits.bytesMax(), settings.batching().batchBytesMax());
         this.retransmission = new Retransmission(settings, slots, window);
+        this.acceptorNodes = settings.layout().acceptorNodes();
+        this.datagramShare = settings.batching().batchBytesMax();
+    }
+
+    /** Where links are used they control congestion, each for its acceptor, and the window here only bounds memory. */
+    void useLinks(Links newLinks) {
+        links = newLinks;
+        retransmission.useLinks(newLinks);
+    }
+
+    /** How long a batch of several values may be now, in bytes. An acceptor that is down does not make it shorter. */
+    int batchBytes() {
+        int bytes = datagramShare;
+        for (int i = 0; i < acceptorNodes.size(); i++) {
+            bytes = Math.max(bytes, links.batchBytes(acceptorNodes.get(i), datagramShare));
+        }
+        return bytes;
     }
 
     /** Begins a leadership: the first instance that it proposes in is {@code first}. */
@@ -93,6 +117,9 @@ final class Pipeline {
         }
         if (!complete && undecided >= limits.partialInstancesMax()) {
             return false;
+        }
+        if (links.areUsed()) {
+            return undecidedBytes < limits.bytesMax() && inFlight < limits.instancesMax();
         }
         boolean room = undecided < window.instances(limits.instancesMax())
                 && undecidedBytes + bytes <= window.bytes()
@@ -271,7 +298,7 @@ final class Pipeline {
     }
 
     long windowBytes() {
-        return window.bytes();
+        return links.areUsed() ? limits.bytesMax() : window.bytes();
     }
 
     int stragglers() {

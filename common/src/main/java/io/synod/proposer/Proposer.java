@@ -28,6 +28,7 @@ import io.synod.protocol.message.Repropose;
 import io.synod.protocol.message.Submit;
 import io.synod.protocol.message.Trimmed;
 import io.synod.role.Effects;
+import io.synod.role.Links;
 import io.synod.role.Role;
 import io.synod.role.Sender;
 import java.util.ArrayList;
@@ -86,6 +87,7 @@ public class Proposer implements Role {
     private @Nullable Membership members;
     /** The settings with these members. */
     private ProposerSettings present;
+    private Links links = Links.NONE;
     private Work formerWork = Work.NONE;
     private State state = State.FOLLOWER;
     private Ballot ballot = Ballot.NONE;
@@ -124,6 +126,12 @@ public class Proposer implements Role {
     @Override
     public RoleType type() {
         return RoleType.PROPOSER;
+    }
+
+    @Override
+    public void useLinks(Links newLinks) {
+        links = newLinks;
+        pipeline.useLinks(links);
     }
 
     @Override
@@ -179,8 +187,10 @@ public class Proposer implements Role {
             formerWork = work();
             acceptors = present.layout().acceptorsById();
             pipeline = new Pipeline(present, rules);
+            pipeline.useLinks(links);
             leadership = new Leadership(present, rules, pipeline, queue);
         }
+        leadership.useLevel(next.level());
     }
 
     /** Whether the present members decide an instance. */

@@ -73,8 +73,8 @@ public record ProposerSettings(
      * How large a batch may be.
      *
      * @param valueBytesMax the largest value, in bytes; a larger one is refused
-     * @param batchBytesMax the most bytes that a batch of several values has, so that its accept fits a datagram; one
-     *     larger value has a batch of its own
+     * @param batchBytesMax the most bytes that a batch of several values has, so that its accept fits a datagram; links
+     *     allow {@linkplain io.synod.role.Links#batchBytes more}, and one larger value has a batch of its own
      * @param valuesMax the most values in an instance, 1 or more; an entry that holds no value counts as one
      */
     public record Batching(int valueBytesMax, int batchBytesMax, int valuesMax) {

@@ -4,13 +4,18 @@ import io.synod.protocol.NodeId;
 import io.synod.protocol.message.Accept;
 import io.synod.protocol.message.AcceptRefused;
 import io.synod.role.Effects;
+import io.synod.role.LinkWait;
+import io.synod.role.Links;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Sends the accepts of a {@link Pipeline} to the acceptors that vote in the leader's log, and repeats them: when one sent later
  * was answered earlier (a gap: on a path that mostly keeps order it is lost), and when the acceptor's timer
  * runs out. The first costs a round trip and does the work while there is traffic; the second is for the tail and for an
  * acceptor that is away. To one without room a single accept is repeated from time to time.
+ *
+ * <p>Where links are used they repair loss, and the timer waits until an accept has arrived ({@link LinkWait}).
  */
 final class Retransmission {
 
@@ -33,6 +38,9 @@ final class Retransmission {
     private final long[] answeredStamps;
 
     private final long[] answeredInstances;
+    private final LinkWait[] linkWaits;
+
+    private Links links = Links.NONE;
     private int gapSuspects;
     private int full;
     private int members;
@@ -51,6 +59,11 @@ final class Retransmission {
         this.cursors = new long[timers.length];
         this.answeredStamps = new long[timers.length];
         this.answeredInstances = new long[timers.length];
+        this.linkWaits = Stream.generate(LinkWait::new).limit(timers.length).toArray(LinkWait[]::new);
+    }
+
+    void useLinks(Links newLinks) {
+        links = newLinks;
     }
 
     /** Forgets what was waited for; the next instance is {@code first}. */
@@ -85,6 +98,7 @@ final class Retransmission {
     /** Sends the accept that was put into a slot. */
     void send(Slot slot, Accept accept, long nowNanos, Effects out) {
         stamp++;
+        slot.firstSentNanos = nowNanos;
         for (int a = 0; a < timers.length; a++) {
             slot.sentNanos[a] = nowNanos;
             slot.stamps[a] = stamp;
@@ -106,6 +120,10 @@ final class Retransmission {
                 answeredInstances[acceptor] = instance;
                 gapSuspects |= 1 << acceptor;
             }
+        } else if (links.areUsed()) {
+            // A link hardly loses the first sending, so the answer is to that one. Without this sample a wait that is
+            // shorter than the acceptor's sync would never grow.
+            timers[acceptor].onSample(Math.min(nowNanos - slot.firstSentNanos, retryNanosMax));
         }
         timers[acceptor].onAnswer(nowNanos);
     }
@@ -158,7 +176,8 @@ final class Retransmission {
             Slot slot = slots.at(i);
             if (isWaiting(slot, acceptor)
                     && slot.stamps[acceptor] < answeredStamps[acceptor]
-                    && nowNanos - slot.sentNanos[acceptor] >= patienceNanos) {
+                    && nowNanos - slot.sentNanos[acceptor] >= patienceNanos
+                    && !isCarried(slot, acceptor, nowNanos)) {
                 repeat(slot, acceptor, nowNanos, out);
                 if (!slot.decided) {
                     window.onLoss(nowNanos, timers[acceptor].baseNanos());
@@ -175,12 +194,22 @@ final class Retransmission {
             return;
         }
         long patienceNanos = timers[acceptor].baseNanos();
+        if (links.areUsed()) {
+            Slot oldest = slots.at(first);
+            long dueNanos = linkWaits[acceptor].dueNanos(links.to(acceptors.get(acceptor)), oldest.sentNanos[acceptor],
+                    patienceNanos, oldest.bytes, nowNanos);
+            if (dueNanos > nowNanos) {
+                timers[acceptor].postponeTo(dueNanos);
+                return;
+            }
+        }
         int instances = isFull(acceptor) ? 1 : RESEND_INSTANCES_MAX;
         int bytes = RESEND_BYTES_MAX;
         boolean lost = false;
         for (long i = first; i < slots.next() && instances > 0 && bytes > 0; i++) {
             Slot slot = slots.at(i);
-            if (isWaiting(slot, acceptor) && nowNanos - slot.sentNanos[acceptor] >= patienceNanos) {
+            if (isWaiting(slot, acceptor) && nowNanos - slot.sentNanos[acceptor] >= patienceNanos
+                    && !isCarried(slot, acceptor, nowNanos)) {
                 lost |= !slot.decided;
                 bytes -= slot.bytes;
                 instances--;
@@ -194,6 +223,10 @@ final class Retransmission {
         if (isFull(acceptor)) {
             timers[acceptor].postponeTo(nowNanos + retryNanosMax);
         }
+    }
+
+    private boolean isCarried(Slot slot, int acceptor, long nowNanos) {
+        return links.to(acceptors.get(acceptor)).carries(slot.sentNanos[acceptor], nowNanos);
     }
 
     private void repeat(Slot slot, int acceptor, long nowNanos, Effects out) {

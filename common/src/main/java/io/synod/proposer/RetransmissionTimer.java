@@ -67,7 +67,7 @@ final class RetransmissionTimer {
         dueNanos = nowNanos + rtoNanos();
     }
 
-    /** The acceptor has no room: it is asked again no sooner than this. */
+    /** The acceptor has no room, or its link is still at work: it is asked again no sooner than this. */
     void postponeTo(long deadlineNanos) {
         dueNanos = deadlineNanos;
     }

@@ -17,6 +17,7 @@ final class Slot {
     @Nullable
     Accept accept;
 
+    long firstSentNanos;
     long checksum;
     int bytes;
 

@@ -106,12 +106,12 @@ final class SubmitQueue {
 
     /** Reads the envelopes, and lists in {@code judged} what was not taken before. */
     private @Nullable Reason judge(long client, Bytes entries) {
-        EntryReader reader = new EntryReader(entries, Levels.CURRENT);
+        EntryReader reader = new EntryReader(entries, Levels.OLDEST);
         int start = 0;
         for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
             int end = reader.position();
             switch (entry) {
-                case LogEntry.Genesis _, LogEntry.Trial _, LogEntry.Members _ -> {
+                case LogEntry.Genesis _, LogEntry.LevelMark _, LogEntry.Members _ -> {
                     return Reason.MALFORMED;
                 }
                 case LogEntry.Values block -> {
@@ -185,15 +185,15 @@ final class SubmitQueue {
         return null;
     }
 
-    /** Takes what the next instance is to decide: as much as fits of what waits, at least one value. */
-    Batch take() {
+    /** Takes what the next instance is to decide: as much of what waits as fits into so many bytes, at least one value. */
+    Batch take(int bytesMax) {
         int count = 0;
         int entries = 0;
-        Pending first = fit(queue.removeFirst());
+        Pending first = fit(queue.removeFirst(), bytesMax);
         count += first.count;
         entries++;
         long size = first.bytes;
-        if (fitsMore(count, entries, size)) {
+        if (fitsMore(count, entries, bytesMax - size)) {
             first.writeTo(writer);
             do {
                 Pending next = queue.removeFirst();
@@ -201,7 +201,7 @@ final class SubmitQueue {
                 count += next.count;
                 entries++;
                 size += next.bytes;
-            } while (fitsMore(count, entries, size));
+            } while (fitsMore(count, entries, bytesMax - size));
         } else if (first.encoded != null) {
             return taken(first.encoded, count, size);
         } else {
@@ -216,21 +216,21 @@ final class SubmitQueue {
         return new Batch(batch, count);
     }
 
-    private boolean fitsMore(int count, int entries, long size) {
+    private boolean fitsMore(int count, int entries, long bytesLeft) {
         Pending next = queue.peekFirst();
         return next != null
                 && entries < ProtocolLimits.ENTRIES_MAX
                 && count + next.count <= batching.valuesMax()
-                && size + next.bytes <= batching.batchBytesMax();
+                && next.bytes <= bytesLeft;
     }
 
     /** Cuts a block that is too much for one instance, and puts the rest back. */
-    private Pending fit(Pending head) {
+    private Pending fit(Pending head, int bytesMax) {
         LogEntry.Values block = head.block;
-        if (block == null || (head.count <= batching.valuesMax() && head.bytes <= batching.batchBytesMax())) {
+        if (block == null || (head.count <= batching.valuesMax() && head.bytes <= bytesMax)) {
             return head;
         }
-        int count = Math.min(batching.valuesMax(), ValueBlocks.countWithin(block, batching.batchBytesMax()));
+        int count = Math.min(batching.valuesMax(), ValueBlocks.countWithin(block, bytesMax));
         if (count == head.count) {
             return head;
         }

@@ -102,6 +102,12 @@ public final class Bytes {
         buffer.put(array, offset, length);
     }
 
+    /** The same for a part of these bytes. */
+    public void writeTo(ByteBuffer buffer, int from, int count) {
+        Objects.checkFromIndexSize(from, count, length);
+        buffer.put(array, offset + from, count);
+    }
+
     /** Returns a read-only, big-endian buffer over these bytes, positioned at 0 with the limit at their end. */
     public ByteBuffer buffer() {
         return ByteBuffer.wrap(array, offset, length).slice().asReadOnlyBuffer();

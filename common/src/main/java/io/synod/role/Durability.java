@@ -15,7 +15,6 @@ import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.LearnerRegistered;
-import io.synod.protocol.message.LevelTrial;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
@@ -59,8 +58,8 @@ public enum Durability {
             case Submit _, SubmitRefused _, Forward _, ForwardRefused _, Challenge _, ChallengeResponse _ -> NOW;
             // A read question asks for what was accepted and synced before: whatever anybody counted had been.
             case ReadQuestion _, ReadAnswer _ -> NOW;
-            // No role sends these.
-            case MembershipUpdate _, LevelTrial _ -> NOW;
+            // No role sends this.
+            case MembershipUpdate _ -> NOW;
         };
     }
 }

@@ -13,7 +13,10 @@ public interface Role {
 
     RoleType type();
 
-    /** Called once, before anything else. */
+    /** Called once, before {@link #onStart}; a role may keep the links and read them in any later call. */
+    default void useLinks(Links links) {}
+
+    /** Called once, before any message or round. */
     void onStart(long nowNanos, Effects effects);
 
     /**

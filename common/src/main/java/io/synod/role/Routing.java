@@ -20,7 +20,6 @@ import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.LearnerMessage;
 import io.synod.protocol.message.LearnerRegistered;
-import io.synod.protocol.message.LevelTrial;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
@@ -71,7 +70,7 @@ public enum Routing {
             case ResendRequest _, RegisterLearner _, DeregisterLearner _, Repropose _, ReadQuestion _ -> ANY_LEARNER;
             case Report _, TrimRequest _, Located _, KeyLocated _ -> CONFIGURED_LEARNER;
             case Submit _, Locate _, LocateKey _ -> CLIENT;
-            case Challenge _, ChallengeResponse _, LevelTrial _ -> ANY_NODE;
+            case Challenge _, ChallengeResponse _ -> ANY_NODE;
             case MembershipUpdate _ -> ANY_MEMBER;
         };
     }

@@ -2,6 +2,8 @@ package io.synod.runtime;
 
 import io.synod.protocol.Mixing;
 import io.synod.protocol.NodeId;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,17 @@ final class ClientTable {
     @Nullable
     Peer find(long incarnation) {
         return slots[slotOf(incarnation)];
+    }
+
+    /** Returns the clients of which a datagram was acted on within a time, the latest first. */
+    List<Peer> heardWithin(long nanos, long nowNanos) {
+        List<Peer> heard = new ArrayList<>();
+        for (Peer client = newest; client != null; client = client.older) {
+            if (client.silentNanos(nowNanos) <= nanos) {
+                heard.add(client);
+            }
+        }
+        return heard;
     }
 
     /** Notes that a client in the table has sent something. */

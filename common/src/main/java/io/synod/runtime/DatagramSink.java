@@ -18,6 +18,11 @@ public interface DatagramSink {
      */
     void send(NodeId to, @Nullable SocketAddress learned, ByteBuffer datagram);
 
+    /** How many bytes of datagrams can wait for this node until it reads them, 1 or more. Called on the loop's thread. */
+    default int receiveBufferBytes() {
+        return 1 << 20;
+    }
+
     /** Who belongs to the cluster has changed, and with it where some are. Called on the loop's thread. */
     default void use(Memberships memberships) {}
 

@@ -1,11 +1,15 @@
 package io.synod.runtime;
 
+import io.synod.link.Link;
 import io.synod.protocol.Ballot;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.codec.DatagramReader;
+import io.synod.protocol.codec.LinkFragment;
+import io.synod.protocol.codec.LinkFrames;
 import io.synod.protocol.codec.Reassembler;
 import io.synod.protocol.codec.RejectReason;
 import io.synod.protocol.membership.Memberships;
@@ -40,6 +44,7 @@ final class Inbox {
     private final DatagramReader reader;
     private final Reassembler reassembler;
     private final PeerGuard guard;
+    private final PeerLinks links;
     private final Seals seals;
     private final Outbox outbox;
     private final Node node;
@@ -52,6 +57,7 @@ final class Inbox {
     Inbox(
             NodeSettings settings,
             PeerGuard guard,
+            PeerLinks links,
             Seals seals,
             Outbox outbox,
             Node node,
@@ -64,6 +70,7 @@ final class Inbox {
                 settings.bounds().reassemblyBytesMax(),
                 FRAGMENTS_UNTOUCHED_NANOS_MAX);
         this.guard = guard;
+        this.links = links;
         this.seals = seals;
         this.outbox = outbox;
         this.node = node;
@@ -84,7 +91,7 @@ final class Inbox {
         }
         List<Message> messages = reader.messages();
         if (guard.isStranger()) {
-            tellStranger(from, messages, nowNanos);
+            tellStranger(from, messages);
             return false;
         }
         if (endedLogs.includeStoreOf(from, messages, node.memberships())) {
@@ -95,7 +102,11 @@ final class Inbox {
         if (reader.keyId() != seals.sendingKeyId()) {
             counters.countUnderOtherKey();
         }
+        from.highestLevel = Math.max(from.highestLevel, reader.level());
         boolean current = isOfKnownMembership(from, messages, nowNanos);
+        if (reader.level() >= Levels.LINKS) {
+            links.of(from).onFeedback(reader.linkFrames(), nowNanos);
+        }
         for (int i = 0; i < messages.size(); i++) {
             if (current || messages.get(i) instanceof NodeMessage) {
                 act(from, messages.get(i), nowNanos);
@@ -104,18 +115,36 @@ final class Inbox {
         for (int i = 0; i < reader.fragmentCount(); i++) {
             join(from, i, current, nowNanos);
         }
+        if (current && !reader.linkFrames().fragments().isEmpty()) {
+            receiveOverLink(from, nowNanos);
+        }
         return current;
     }
 
+    private void receiveOverLink(Peer from, long nowNanos) {
+        Link link = links.of(from);
+        LinkFrames frames = reader.linkFrames();
+        for (int i = 0; i < frames.fragments().size(); i++) {
+            RejectReason rejected = link.onFragment(frames, i, nowNanos);
+            if (rejected != null) {
+                counters.countRejected(rejected);
+            }
+        }
+        links.activate(from);
+        for (Bytes joined = link.poll(); joined != null; joined = link.poll()) {
+            actOnJoined(from, joined, true, nowNanos);
+        }
+    }
+
     /** Tells the memberships to a node that none of them names, which may have been removed while it was down (rule M24). */
-    private void tellStranger(Peer from, List<Message> messages, long nowNanos) {
+    private void tellStranger(Peer from, List<Message> messages) {
         counters.countRejected(RejectReason.SENDER_ID);
         for (Message message : messages) {
             if (message instanceof Challenge challenge) {
                 outbox.respond(from, challenge);
             }
         }
-        node.tellMemberships(from, nowNanos);
+        node.tellMemberships(from);
     }
 
     /**
@@ -137,7 +166,7 @@ final class Inbox {
             counters.countRejected(RejectReason.OLD_MEMBERSHIP);
         }
         if (rules.tellsMemberships(senders, node.memberships().number())) {
-            node.tellMemberships(from, nowNanos);
+            node.tellMemberships(from);
         }
         return acts;
     }
@@ -184,7 +213,7 @@ final class Inbox {
         if (rejected == null && sender == RejectReason.NOT_ADMITTED) {
             rejected = admit(source, nowNanos);
         }
-        return rejected == null && reader.isOfOtherLevel() ? judgeOtherLevel(nowNanos) : rejected;
+        return rejected == null && reader.isOfOtherLevel() ? judgeOtherLevel() : rejected;
     }
 
     /**
@@ -192,7 +221,7 @@ final class Inbox {
      * whatever this node did could be wrong. Otherwise responds to a challenge, and tells a sender that knows an older one of the newest, so
      * that it finds out by itself whether it must stop (rule M18).
      */
-    private RejectReason judgeOtherLevel(long nowNanos) {
+    private RejectReason judgeOtherLevel() {
         int senders = reader.membershipNumber();
         int own = node.memberships().number();
         if (reader.senderType() != NodeType.CLIENT && senders > own) {
@@ -206,7 +235,7 @@ final class Inbox {
                 }
             }
             if (senders < own) {
-                node.tellMemberships(from, nowNanos);
+                node.tellMemberships(from);
             }
         }
         return RejectReason.VERSION;
@@ -242,6 +271,12 @@ final class Inbox {
                 return RejectReason.NO_RIGHT;
             }
         }
+        List<LinkFragment> ofLink = reader.linkFrames().fragments();
+        for (int i = 0; i < ofLink.size(); i++) {
+            if (ofLink.get(i).messageBytes() > fragmentedBytesMax(reader.senderType())) {
+                return RejectReason.NO_RIGHT;
+            }
+        }
         return null;
     }
 
@@ -274,7 +309,7 @@ final class Inbox {
         List<Message> messages = reader.messages();
         for (int i = 0; i < messages.size(); i++) {
             Message message = messages.get(i);
-            if (message instanceof ChallengeResponse response) {
+            if (message instanceof ChallengeResponse response && response.level() == 0) {
                 rejected = guard.admit(reader, source, response.token(), nowNanos);
                 if (rejected == null) {
                     return null;
@@ -307,11 +342,10 @@ final class Inbox {
             outbox.respond(from, challenge);
             deliverProbe(from, message, challenge.token(), nowNanos);
         } else if (message instanceof ChallengeResponse response) {
+            from.highestLevel = Math.max(from.highestLevel, response.level());
             deliverProbe(from, message, response.token(), nowNanos);
         } else if (message instanceof MembershipUpdate update) {
             adopt(from, update, nowNanos);
-        } else if (message instanceof NodeMessage) {
-            return; // it only shows that the receiver speaks its level
         } else if (node.deliver(from.sender(), message, nowNanos)) {
             counters.countMessageReceived();
         } else {
@@ -331,20 +365,22 @@ final class Inbox {
             case INCOMPLETE -> {}
             case NO_ROOM -> counters.countRejected(RejectReason.FRAGMENT_ROOM);
             case HASH_MISMATCH -> counters.countRejected(RejectReason.FRAGMENT_HASH);
-            case JOINED -> {
-                RejectReason rejected = reader.readJoined(reassembler.joined());
-                if (rejected == null) {
-                    rejected = judgeRights(reader.messages());
-                }
-                if (rejected == null && !current && !(reader.messages().getFirst() instanceof NodeMessage)) {
-                    rejected = RejectReason.OLD_MEMBERSHIP;
-                }
-                if (rejected == null) {
-                    act(from, reader.messages().getFirst(), nowNanos);
-                } else {
-                    counters.countRejected(rejected);
-                }
-            }
+            case JOINED -> actOnJoined(from, reassembler.joined(), current, nowNanos);
+        }
+    }
+
+    private void actOnJoined(Peer from, Bytes joined, boolean current, long nowNanos) {
+        RejectReason rejected = reader.readJoined(joined);
+        if (rejected == null) {
+            rejected = judgeRights(reader.messages());
+        }
+        if (rejected == null && !current && !(reader.messages().getFirst() instanceof NodeMessage)) {
+            rejected = RejectReason.OLD_MEMBERSHIP;
+        }
+        if (rejected == null) {
+            act(from, reader.messages().getFirst(), nowNanos);
+        } else {
+            counters.countRejected(rejected);
         }
     }
 }

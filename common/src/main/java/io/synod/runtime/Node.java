@@ -49,6 +49,7 @@ public final class Node {
     private final Storage storage;
     private final PeerGuard guard;
     private final Seals seals;
+    private final PeerLinks links;
     private final Outbox outbox;
     private final Inbox inbox;
     private final EffectRunner runner;
@@ -101,16 +102,19 @@ public final class Node {
         this.storage = storage;
         this.guard = new PeerGuard(settings, random);
         this.seals = new Seals(settings);
-        this.outbox = new Outbox(settings, guard, seals, network, counters, memberships);
-        this.inbox = new Inbox(settings, guard, seals, outbox, this, counters, rules);
+        this.links = new PeerLinks(settings, guard, counters);
+        links.use(memberships, memberships);
+        this.outbox = new Outbox(settings, guard, links, seals, network, counters, memberships);
+        this.inbox = new Inbox(settings, guard, links, seals, outbox, this, counters, rules);
         this.runner = new EffectRunner(storage, outputs, this::post, commitListener(), settings.bounds(), counters);
     }
 
     /** Called once, before anything else. */
     public void start(long nowNanos) {
-        lastNanos = nowNanos;
+        useTime(nowNanos);
         try {
             for (Role role : roles) {
+                role.useLinks(links);
                 role.onStart(nowNanos, effects);
                 role.onMemberships(memberships, nowNanos, effects);
             }
@@ -131,7 +135,7 @@ public final class Node {
         if (isDead()) {
             return false;
         }
-        lastNanos = nowNanos;
+        useTime(nowNanos);
         try {
             return inbox.receive(datagram, source, nowNanos);
         } catch (Throwable t) {
@@ -145,7 +149,7 @@ public final class Node {
         if (isDead()) {
             return;
         }
-        lastNanos = nowNanos;
+        useTime(nowNanos);
         try {
             task.run(nowNanos, effects);
         } catch (Throwable t) {
@@ -158,7 +162,7 @@ public final class Node {
         if (isDead()) {
             return;
         }
-        lastNanos = nowNanos;
+        useTime(nowNanos);
         inRound = true;
         try {
             for (int pass = 0; pass < PASSES_MAX; pass++) {
@@ -175,7 +179,7 @@ public final class Node {
                 deliverLocal(nowNanos);
             }
             reportBacklog();
-            outbox.endRound(nowNanos);
+            outbox.endRound();
             inbox.expire(nowNanos);
         } catch (Throwable t) {
             fail(t);
@@ -233,7 +237,7 @@ public final class Node {
         membershipsCommit = runner.commitOf(effects);
         if (changed) {
             // Ahead of what is sent next, on which nobody acts who does not know them.
-            guard.forEachConfigured(peer -> tellMemberships(peer, nowNanos));
+            guard.forEachConfigured(this::tellMemberships);
         }
     }
 
@@ -248,9 +252,9 @@ public final class Node {
     }
 
     /** Tells a peer the memberships that this node uses, once it would remember them: others build on them for good (rule S2). */
-    void tellMemberships(Peer peer, long nowNanos) {
+    void tellMemberships(Peer peer) {
         if (runner.isDurable(membershipsCommit)) {
-            outbox.tellMemberships(peer, nowNanos);
+            outbox.tellMemberships(peer);
         }
     }
 
@@ -286,6 +290,8 @@ public final class Node {
         Throwable cause = runner.storageFailure();
         if (cause != null && !storageFailureReported) {
             storageFailureReported = true;
+            // No vote leaves after a failed sync (rule S2), not even one that has waited for its link.
+            links.giveUp();
             for (Role role : roles) {
                 role.onStorageFailed(cause.toString(), nowNanos, effects);
             }
@@ -316,7 +322,7 @@ public final class Node {
         if (isDead()) {
             return;
         }
-        lastNanos = nowNanos;
+        useTime(nowNanos);
         if (inRound) {
             report.run(); // what it throws ends the round
             return;
@@ -349,6 +355,7 @@ public final class Node {
         if (isDead()) {
             return;
         }
+        useTime(nowNanos);
         try {
             for (Role role : roles) {
                 role.onStop(nowNanos, effects);
@@ -405,6 +412,14 @@ public final class Node {
         return peer == null ? 0 : peer.keyId();
     }
 
+    /**
+     * Returns the addresses of the clients that were heard in the last three seconds and do not speak the highest protocol
+     * level of this node. Called on the loop's thread.
+     */
+    public List<String> olderClients(long nowNanos) {
+        return guard.olderClients(nowNanos);
+    }
+
     public NodeSettings settings() {
         return settings;
     }
@@ -412,6 +427,11 @@ public final class Node {
     /** The node's counters, readable from any thread. */
     public NodeCounters counters() {
         return counters;
+    }
+
+    private void useTime(long nowNanos) {
+        lastNanos = nowNanos;
+        outbox.useTime(nowNanos);
     }
 
     private boolean isDead() {

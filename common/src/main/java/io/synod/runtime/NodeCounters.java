@@ -1,5 +1,6 @@
 package io.synod.runtime;
 
+import io.synod.link.LinkPool;
 import io.synod.protocol.codec.RejectReason;
 import java.util.concurrent.atomic.AtomicLongArray;
 
@@ -21,7 +22,10 @@ public final class NodeCounters {
     private static final int WAITING_BYTES = 9;
     private static final int COMMITS = 10;
     private static final int OTHER_KEY = 11;
-    private static final int FIXED = 12;
+    private static final int LINK_BYTES = 12;
+    private static final int LINK_BYTES_REPEATED = 13;
+    private static final int LINK_GIVEN_UP = 14;
+    private static final int FIXED = 15;
 
     private final AtomicLongArray counters = new AtomicLongArray(FIXED + RejectReason.values().length);
 
@@ -63,6 +67,21 @@ public final class NodeCounters {
     /** Messages for clients that are not known, or not any more. */
     public long unknownDestination() {
         return get(UNKNOWN_DESTINATION);
+    }
+
+    /** Bytes of messages that links have sent for the first time. */
+    public long linkBytes() {
+        return get(LINK_BYTES);
+    }
+
+    /** Bytes that links have sent again. */
+    public long linkBytesRepeated() {
+        return get(LINK_BYTES_REPEATED);
+    }
+
+    /** Messages that links have given up, because too much waited or the peer was silent or restarted. */
+    public long linkGivenUp() {
+        return get(LINK_GIVEN_UP);
     }
 
     /** How many messages wait for a commit. */
@@ -141,6 +160,26 @@ public final class NodeCounters {
 
     void countRejected(RejectReason reason) {
         add(index(reason), 1);
+    }
+
+    /** Returns what counts for the links. */
+    LinkPool.Counters ofLinks() {
+        return new LinkPool.Counters() {
+            @Override
+            public void fragmentSent(int bytes, boolean repeat) {
+                add(repeat ? LINK_BYTES_REPEATED : LINK_BYTES, bytes);
+            }
+
+            @Override
+            public void messagesGivenUp(int messages) {
+                add(LINK_GIVEN_UP, messages);
+            }
+
+            @Override
+            public void reassembliesDropped(int messages) {
+                add(REASSEMBLIES_DROPPED, messages);
+            }
+        };
     }
 
     void publishWaiting(int messages, long bytes) {

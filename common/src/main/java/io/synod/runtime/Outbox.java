@@ -1,16 +1,18 @@
 package io.synod.runtime;
 
-import io.synod.protocol.Levels;
+import io.synod.link.Link;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
+import io.synod.protocol.codec.Acknowledgement;
 import io.synod.protocol.codec.DatagramWriter;
+import io.synod.protocol.codec.EncodedMessage;
 import io.synod.protocol.codec.LargeMessage;
+import io.synod.protocol.codec.LinkFragment;
 import io.synod.protocol.codec.MessageSize;
 import io.synod.protocol.codec.SenderHeader;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
-import io.synod.protocol.message.LevelTrial;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.seal.DatagramCipher;
@@ -20,7 +22,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts messages into datagrams, as many as fit into each, and large ones into fragments. Buffers are reused: there are at most as
+ * Puts messages into datagrams, as many as fit into each, and large ones into fragments. Where links are used, messages
+ * with values go through these, and leave at the end of the round after all others. Buffers are reused: there are at most as
  * many as destinations that may have a datagram under construction at a time. Not thread-safe.
  */
 final class Outbox {
@@ -30,6 +33,7 @@ final class Outbox {
 
     private final NodeSettings settings;
     private final PeerGuard peers;
+    private final PeerLinks links;
     private final Seals seals;
     private final DatagramSink network;
     private final NodeCounters counters;
@@ -43,14 +47,18 @@ final class Outbox {
     /** Numbers the datagrams over all destinations, so that no number is used twice under one incarnation. */
     private long sequence;
 
+    private long nowNanos;
     private boolean hasNews;
     private long deadlineNanos = Long.MAX_VALUE;
+    private long linksDueNanos = Long.MAX_VALUE;
 
-    Outbox(NodeSettings settings, PeerGuard peers, Seals seals, DatagramSink network, NodeCounters counters,
+    Outbox(NodeSettings settings, PeerGuard peers, PeerLinks links, Seals seals, DatagramSink network,
+            NodeCounters counters,
             Memberships memberships) {
         this.memberships = memberships;
         this.settings = settings;
         this.peers = peers;
+        this.links = links;
         this.seals = seals;
         this.network = network;
         this.counters = counters;
@@ -58,14 +66,20 @@ final class Outbox {
                 settings.clusterId(), settings.type(), settings.id(), settings.incarnation());
     }
 
+    /** Says what time it is: links note when they were given a message, and when a datagram left. */
+    void useTime(long nanos) {
+        nowNanos = nanos;
+    }
+
     /** Uses other memberships from the next datagram on. */
     void use(Memberships newMemberships) {
         flush();
+        links.use(memberships, newMemberships);
         memberships = newMemberships;
     }
 
     /** Sends a peer the memberships, which also asks it for newer ones, every 5 ms at most. */
-    void tellMemberships(Peer peer, long nowNanos) {
+    void tellMemberships(Peer peer) {
         if (settings.type() != NodeType.CLIENT && peer.membershipsTold.take(nowNanos)) {
             post(peer, new MembershipUpdate(memberships));
         }
@@ -76,9 +90,9 @@ final class Outbox {
         return hasNews;
     }
 
-    /** When a round must end for datagrams that wait for more votes; {@link Long#MAX_VALUE} if none does. */
+    /** When a round must end for links, or for datagrams that wait for more votes; {@link Long#MAX_VALUE} for never. */
     long nextDeadlineNanos() {
-        return deadlineNanos;
+        return Math.min(deadlineNanos, linksDueNanos);
     }
 
     /** Adds a message to the datagram for a node. One for a client that is not known is dropped and counted. */
@@ -97,15 +111,16 @@ final class Outbox {
         if (peer.last == message) {
             return;
         }
-        DatagramWriter writer = peer.open;
-        if (writer == null) {
-            writer = open(peer);
-        }
+        DatagramWriter writer = writerFor(peer);
         peer.last = message;
         peer.votes.added(message);
         hasNews = true;
         counters.countMessageSent();
-        int size = MessageSize.of(message, memberships.newest().level());
+        if (links.areUsed() && links.of(peer).offer(message, nowNanos)) {
+            links.activate(peer);
+            return;
+        }
+        int size = MessageSize.of(message);
         if (!DatagramWriter.fits(size, settings.datagramBytesMax())) {
             postLarge(peer, writer, message, size);
         } else if (!writer.append(message, size)) {
@@ -124,6 +139,18 @@ final class Outbox {
         post(peer, response);
         peer.response = response;
         peer.responsesLeft = RESPONSES;
+        tellLevel(writerFor(peer));
+        if (peer.link != null && !Challenge.isProbe(challenge.token())) {
+            peer.link.onChallenged();
+        }
+    }
+
+    /** A client says that it could speak a higher level, so that an operator can see which clients an upgrade would cut off. */
+    private void tellLevel(DatagramWriter writer) {
+        if (settings.type() == NodeType.CLIENT && memberships.newest().level() < settings.levels().highest()) {
+            ChallengeResponse level = ChallengeResponse.ofLevel(settings.levels().highest());
+            writer.append(level, MessageSize.of(level));
+        }
     }
 
     private void postLarge(Peer peer, DatagramWriter writer, Message message, int size) {
@@ -148,8 +175,30 @@ final class Outbox {
         pool.addLast(writer);
     }
 
+    /** Sends what the link to a peer lets go now, and an acknowledgement that is due. */
+    private void serveLink(Peer peer) {
+        Link link = links.of(peer);
+        link.transmit((fragment, message) -> postFragment(peer, fragment, message), nowNanos);
+        if (link.acknowledgeNanos() <= nowNanos) {
+            writerFor(peer);
+            peer.votes.hurry();
+        }
+    }
+
+    private void postFragment(Peer peer, LinkFragment fragment, EncodedMessage message) {
+        if (peer.open == null || fragment.urgent() || fragment.index() > 0) {
+            peer.votes.hurry();
+        }
+        DatagramWriter writer = writerFor(peer);
+        if (!writer.append(fragment, message)) {
+            send(peer, writer);
+            writer.append(fragment, message);
+        }
+    }
+
     /** Sends the datagrams under construction, except those that wait for more votes. */
-    void endRound(long nowNanos) {
+    void endRound() {
+        links.forEachActive(this::serveLink);
         hasNews = false;
         deadlineNanos = Long.MAX_VALUE;
         for (int left = open.size(); left > 0; left--) {
@@ -163,10 +212,12 @@ final class Outbox {
             }
         }
         large.clear();
+        linksDueNanos = links.endRound(nowNanos);
     }
 
     /** Sends all datagrams under construction. */
     void flush() {
+        links.forEachActive(this::serveLink);
         for (Peer peer = open.pollFirst(); peer != null; peer = open.pollFirst()) {
             close(peer);
         }
@@ -180,6 +231,10 @@ final class Outbox {
             peer.last = null;
         }
         pool.clear();
+    }
+
+    private DatagramWriter writerFor(Peer peer) {
+        return peer.open == null ? open(peer) : peer.open;
     }
 
     private DatagramWriter open(Peer peer) {
@@ -197,10 +252,7 @@ final class Outbox {
         if (peer.response != null && peer.responsesLeft > 0) {
             peer.responsesLeft--;
             writer.append(peer.response, MessageSize.of(peer.response));
-        }
-        if (memberships.newest().level() >= Levels.TRIAL) {
-            LevelTrial trial = new LevelTrial(sequence);
-            writer.append(trial, MessageSize.of(trial));
+            tellLevel(writer);
         }
         return writer;
     }
@@ -210,6 +262,7 @@ final class Outbox {
         peer.open = null;
         peer.last = null;
         if (writer != null) {
+            acknowledge(peer, writer);
             if (!writer.isEmpty()) {
                 send(peer, writer);
             }
@@ -217,7 +270,21 @@ final class Outbox {
         }
     }
 
+    /** An acknowledgement that is owed goes with whatever leaves for the peer. */
+    private void acknowledge(Peer peer, DatagramWriter writer) {
+        Acknowledgement owed = links.areUsed() && peer.linkIsActive
+                ? links.of(peer).takeAcknowledgement(network.receiveBufferBytes())
+                : null;
+        if (owed != null && !writer.append(owed)) {
+            send(peer, writer);
+            writer.append(owed);
+        }
+    }
+
     private void send(Peer peer, DatagramWriter writer) {
+        if (links.areUsed()) {
+            links.of(peer).stamp(writer, nowNanos);
+        }
         send(peer.node, peer.receiverBytes, peer.address, writer);
     }
 

@@ -1,5 +1,6 @@
 package io.synod.runtime;
 
+import io.synod.link.Link;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.codec.DatagramWriter;
 import io.synod.protocol.message.ChallengeResponse;
@@ -80,6 +81,15 @@ final class Peer {
     @Nullable
     Message last;
 
+    /** The link to it, once one was needed, and whether that has something to do. Belong to {@link PeerLinks}. */
+    @Nullable
+    Link link;
+
+    boolean linkIsActive;
+
+    /** The highest protocol level that it is known to speak. */
+    int highestLevel;
+
     /** Neighbours in the order of silence. Belong to {@link ClientTable}. */
     @Nullable
     Peer older;
@@ -123,6 +133,9 @@ final class Peer {
     void enter(long newIncarnation, long sequence) {
         if (incarnation != 0) {
             retired.add(incarnation);
+            if (link != null) {
+                link.onRestart();
+            }
         }
         incarnation = newIncarnation;
         endedLog = false;

@@ -8,6 +8,7 @@ import io.synod.protocol.codec.DatagramReader;
 import io.synod.protocol.codec.RejectReason;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Challenge;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,6 +45,9 @@ final class PeerGuard {
     private static final int CLIENT_CHALLENGES_MAX = 256;
 
     private static final long CLIENT_CHALLENGE_NANOS = 500_000;
+
+    /** A client that runs registers again every second, by default. */
+    private static final long LATELY_NANOS = 3_000_000_000L;
 
     private final NodeSettings settings;
     private final ChallengeTokens tokens;
@@ -103,6 +107,20 @@ final class PeerGuard {
                 }
             }
         }
+    }
+
+    /** Returns whether an id is that of this node. */
+    boolean isOwn(NodeId node) {
+        return node.type() == settings.type() && node.id() == settings.id();
+    }
+
+    /** Returns the addresses of the clients that were heard lately and speak only older protocol levels than this node. */
+    List<String> olderClients(long nowNanos) {
+        return clients.heardWithin(LATELY_NANOS, nowNanos).stream()
+                .filter(client -> client.highestLevel < settings.levels().highest())
+                .map(client -> client.address instanceof InetSocketAddress at ? at.getHostString() + ":" + at.getPort()
+                        : String.valueOf(client.address))
+                .toList();
     }
 
     /** Returns the peer of an id, or null if it is neither configured nor an admitted client. */

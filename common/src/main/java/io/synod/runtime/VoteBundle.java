@@ -43,6 +43,11 @@ final class VoteBundle {
         }
     }
 
+    /** Something else than a message was put into the datagram, and must not wait. */
+    void hurry() {
+        isDue = true;
+    }
+
     /** Returns whether the datagram waits beyond this round, until {@link #deadlineNanos} at most. */
     boolean endRound(long nowNanos) {
         boolean isClose = nowNanos - deadlineNanos() < 0;

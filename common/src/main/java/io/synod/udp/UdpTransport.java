@@ -67,6 +67,11 @@ public class UdpTransport implements Transport {
     }
 
     @Override
+    public int receiveBufferBytes() {
+        return Math.max(1, endpoint.receiveBufferBytesGranted());
+    }
+
+    @Override
     public void use(Memberships memberships) {
         if (memberships.previous() != null) {
             peers.use(memberships.previous());

@@ -30,7 +30,7 @@ final class AcceptorBench {
             AcceptorSettings.of(0, LAYOUT, Quorums.majority(3)).withTrimQuorum(3, 1).withCachedBytes(0);
     static final StorageId STORAGE = new StorageId(1, 100);
     static final List<StorageId> NOTED = List.of(STORAGE, new StorageId(1, 101), new StorageId(1, 102));
-    static final LogId LOG = SETTINGS.configured(Levels.CURRENT).formed(NOTED).logId();
+    static final LogId LOG = SETTINGS.configured(Levels.OLDEST).formed(NOTED).logId();
     static final long LEARNER_INCARNATION = 77;
 
     final Effects effects = new Effects();

@@ -29,9 +29,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rule S10: an acceptor that lost its store never votes as if it remembered. */
@@ -214,7 +217,7 @@ class LogFormationTests {
         assertThat(cluster.network).anyMatch(message -> message.from() == 1 && message.message() instanceof Form);
 
         cluster.network.clear();
-        Membership members = Membership.configured(Levels.CURRENT, LAYOUT, Quorums.majority(3), 1)
+        Membership members = Membership.configured(Levels.OLDEST, LAYOUT, Quorums.majority(3), 1)
                 .formed(List.of(new StorageId(1, 1), new StorageId(1, 2), new StorageId(1, 3)));
         cluster.run(1,
                 (acceptor, effects) -> acceptor.onMemberships(Memberships.formed(members), cluster.nowNanos, effects));
@@ -389,7 +392,7 @@ class LogFormationTests {
         acceptor.onStart(0, effects);
         assertThat(acceptor.view(0).reason()).isEqualTo("waits for acceptor 2");
 
-        LogId log = settings.configured(Levels.CURRENT).formed(List.of(own, StorageId.UNKNOWN, other)).logId();
+        LogId log = settings.configured(Levels.OLDEST).formed(List.of(own, StorageId.UNKNOWN, other)).logId();
         acceptor.onMessage(new Sender(layout.acceptor(2), 1), new FormReply(own, other, log), 0, effects);
 
         assertThat(acceptor.view(0).status()).isEqualTo(Status.VOTING);
@@ -405,7 +408,7 @@ class LogFormationTests {
 
         assertThat(acceptor.view(0).status()).isEqualTo(Status.VOTING);
         assertThat(effects.writes()).containsExactly(
-                new AcceptorWrite.LogFormed(settings.configured(Levels.CURRENT).formed(List.of(store)).logId()));
+                new AcceptorWrite.LogFormed(settings.configured(Levels.OLDEST).formed(List.of(store)).logId()));
         assertThat(effects.memberships()).isNotNull();
     }
 
@@ -564,5 +567,43 @@ class LogFormationTests {
             cluster.run(id,
                     (acceptor, effects) -> assertThat(acceptor.rejoin(1, effects)).contains("empty its directory"));
         }
+    }
+
+    private static Cluster formingAt(int... levels) {
+        Cluster cluster = new Cluster() {
+            @Override
+            Acceptor make(AcceptorSettings settings, AcceptorRecovery recovered) {
+                return super.make(settings.withFormingLevel(levels[settings.id()]), recovered);
+            }
+        };
+        IntStream.range(0, 3).forEach(cluster::startNew);
+        cluster.settle();
+        return cluster;
+    }
+
+    @Test
+    void acceptorsThatFormAtDifferentLevelsFormNoLogAndSayWhy() {
+        Cluster cluster = formingAt(Levels.LINKS, Levels.LINKS, Levels.OLDEST);
+
+        List<AcceptorView> views =
+                Stream.of(cluster.acceptors).map(each -> Objects.requireNonNull(each).view(0)).toList();
+        assertThat(views).noneMatch(view -> view.logId().isKnown())
+                .anyMatch(view -> view.reason().contains("paxos.cluster.forming-level"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 3", "3, 2"})
+    void aStoreWithoutMembershipsKeepsTheLevelThatItsLogWasFormedAt(int formed, int configured) {
+        Cluster cluster = formingAt(formed, formed, formed);
+        AcceptorRecovery recovered = cluster.disks[0].recovery();
+        assertThat(recovered.memberships()).isNull();
+        Effects effects = new Effects();
+
+        new Acceptor(AcceptorSettings.of(0, LAYOUT, Quorums.majority(3)).withFormingLevel(configured), recovered,
+                new SplittableRandom(1)).onStart(0, effects);
+
+        Memberships adopted = Objects.requireNonNull(effects.memberships());
+        assertThat(adopted.newest().level()).isEqualTo(formed);
+        assertThat(adopted.logId()).isEqualTo(recovered.logId());
     }
 }

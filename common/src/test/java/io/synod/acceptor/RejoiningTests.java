@@ -49,7 +49,7 @@ class RejoiningTests {
     }
 
     private static Memberships formed(Quorums quorums) {
-        return Memberships.formed(Membership.configured(Levels.CURRENT, LAYOUT, quorums, 1)
+        return Memberships.formed(Membership.configured(Levels.OLDEST, LAYOUT, quorums, 1)
                 .formed(List.of(store(0), store(1), store(2))));
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** {@code protocol <- role <- runtime <- udp <- cluster}: arrows go only this way, and roles see only the first two. */
+/** {@code protocol <- role <- link <- runtime <- udp <- cluster}: arrows go only this way, and roles see only the first two. */
 class ArchitectureTests {
 
     private static final JavaClasses COMMON = RoleRules.classes("io.synod");
@@ -30,7 +30,8 @@ class ArchitectureTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"io.synod.protocol.., io.synod.role..", "io.synod.role.., io.synod.runtime..",
+    @CsvSource({"io.synod.protocol.., io.synod.role..", "io.synod.role.., io.synod.link..",
+            "io.synod.link.., io.synod.runtime..", "io.synod.role.., io.synod.runtime..",
             "io.synod.runtime.., io.synod.udp..", "io.synod.udp.., io.synod.cluster.."})
     void arrowsGoOneWay(String below, String above) {
         noClasses().that().resideInAPackage(below).should().dependOnClassesThat().resideInAPackage(above)
@@ -58,8 +59,8 @@ class ArchitectureTests {
     }
 
     @Test
-    void protocolAndRoleAreDeterministic() {
-        RoleRules.deterministic("io.synod.protocol..", "io.synod.role").check(COMMON);
+    void protocolRoleAndLinkAreDeterministic() {
+        RoleRules.deterministic("io.synod.protocol..", "io.synod.role", "io.synod.link").check(COMMON);
     }
 
     @Test

@@ -54,7 +54,7 @@ final class ScriptedCluster {
 
         List<LogEntry> entries() {
             List<LogEntry> entries = new ArrayList<>();
-            EntryReader reader = new EntryReader(submit.entries(), Levels.CURRENT);
+            EntryReader reader = new EntryReader(submit.entries(), Levels.OLDEST);
             for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
                 entries.add(entry);
             }

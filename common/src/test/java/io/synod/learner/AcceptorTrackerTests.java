@@ -193,7 +193,7 @@ class AcceptorTrackerTests {
     void insideAClientItForgetsTheMembersOfAFormerLog() {
         LearnerHarness client = new LearnerHarness(LearnerHarness.clientSettings(3)).start();
         Memberships former = Memberships.formed(Membership
-                .configured(Levels.CURRENT, client.settings.layout(), client.settings.quorums(), 1)
+                .configured(Levels.OLDEST, client.settings.layout(), client.settings.quorums(), 1)
                 .formed(List.of(new StorageId(1, 1), new StorageId(1, 2), new StorageId(1, 3))));
         client.service(effects -> client.learner.onMemberships(former, client.now, effects));
         client.register(4);

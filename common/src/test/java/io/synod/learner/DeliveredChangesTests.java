@@ -20,7 +20,7 @@ class DeliveredChangesTests {
     private static final LearnerSettings SETTINGS = LearnerHarness.settings(3, 1)
             .withStoring(new LearnerSettings.Storing(true, 4, 1 << 20, 2, 1 << 20, 1 << 20));
     private static final Membership FIRST = Membership
-            .configured(Levels.CURRENT, SETTINGS.layout(), SETTINGS.quorums(), 1)
+            .configured(Levels.OLDEST, SETTINGS.layout(), SETTINGS.quorums(), 1)
             .formed(List.of(new StorageId(1, 1), new StorageId(1, 2), new StorageId(1, 3)));
     private static final Memberships FORMED = Memberships.formed(FIRST);
 

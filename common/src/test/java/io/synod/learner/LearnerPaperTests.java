@@ -52,7 +52,7 @@ class LearnerPaperTests {
                         LearnerHarness.ballot(said.round()),
                         1,
                         value.checksum(),
-                        said.withValue() ? value : null);
+                        said.withValue() ? value : null, false);
                 boolean low = Integer.bitCount(voters[1]) >= 2;
                 boolean high = Integer.bitCount(voters[2]) >= 2;
                 assertThat(window.isDecided(1)).as("%s", sequence).matches(decided -> !decided || low || high);

@@ -18,10 +18,10 @@ class LogLevelTests {
     private static final int DISTANCE = 3;
 
     /** An entry that only the later level has: at the earlier one it is malformed. */
-    private static final Bytes OF_LATER_LEVEL = new EntryWriter(16).trial().take();
+    private static final Bytes OF_LATER_LEVEL = new EntryWriter(16).levelMark().take();
 
     private static final Bytes RAISE = new LogEntry.Members(DISTANCE,
-            Membership.configured(Levels.TRIAL, new ClusterLayout(1, 1, 1, false), Quorums.majority(1), 1)
+            Membership.configured(Levels.LINKS, new ClusterLayout(1, 1, 1, false), Quorums.majority(1), 1)
                     .formed(List.of(LearnerHarness.STORE)))
             .toBatch();
 

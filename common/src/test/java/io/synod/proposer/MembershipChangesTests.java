@@ -36,7 +36,7 @@ class MembershipChangesTests {
     private final MembershipChanges changes = new MembershipChanges(0, new ProposerRules(), election, known,
             new MemberChecks(ProposerSettings.of(0, LAYOUT, Quorums.majority(3)), probes, election, known));
     private final MembersView view = new MembersView(
-            Membership.configured(Levels.CURRENT, LAYOUT, Quorums.majority(3), 1)
+            Membership.configured(Levels.OLDEST, LAYOUT, Quorums.majority(3), 1)
                     .formed(List.of(store(0), store(1), store(2))),
             1, true, 0, null, List.of());
 
@@ -124,7 +124,7 @@ class MembershipChangesTests {
             election.onBeacon(acceptor, 1, new AcceptorBeacon(store(acceptor), LOG, Status.VOTING, PROMISED,
                     Ballot.NONE, 0, 0, 0, 0, 0, false), later);
         }
-        MembershipChange raise = new MembershipChange(List.of(), List.of(), null, null, Levels.TRIAL);
+        MembershipChange raise = new MembershipChange(List.of(), List.of(), null, null, Levels.LINKS);
         assertThat(changes.check(raise, view, acceptor -> new StorageId(3, acceptor), later).storageIds())
                 .containsExactly(store(0), store(1), new StorageId(3, 2));
     }

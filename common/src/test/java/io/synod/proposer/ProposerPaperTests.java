@@ -380,7 +380,7 @@ class ProposerPaperTests {
         rig.round();
         Accept first = rig.accepts(0).getFirst();
         assertThat(first.instance()).isEqualTo(1);
-        assertThat(new EntryReader(first.value(), Levels.CURRENT).next())
+        assertThat(new EntryReader(first.value(), Levels.OLDEST).next())
                 .isEqualTo(new LogEntry.Genesis(rig.settings.sessionLimits()));
         assertThat(rig.accepts(0)).hasSize(2);
     }

@@ -291,7 +291,7 @@ class SubmitTests {
             }
             List<Long> numbers = new ArrayList<>();
             while (!queue.isEmpty()) {
-                SubmitQueue.Batch batch = queue.take();
+                SubmitQueue.Batch batch = queue.take(batching.batchBytesMax());
                 assertThat(batch.values()).isLessThanOrEqualTo(batching.valuesMax());
                 if (batch.values() > 1) {
                     assertThat(batch.bytes().length()).isLessThanOrEqualTo(batching.batchBytesMax());
@@ -309,7 +309,7 @@ class SubmitTests {
 
     /** Lists the numbers of a batch, and checks that each value is the one of its number. */
     private static void readNumbers(Bytes batch, List<Long> numbers) {
-        EntryReader reader = new EntryReader(batch, Levels.CURRENT);
+        EntryReader reader = new EntryReader(batch, Levels.OLDEST);
         for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
             LogEntry.Values block = (LogEntry.Values) entry;
             assertThat(ValueBlocks.isWellFormed(block)).isTrue();

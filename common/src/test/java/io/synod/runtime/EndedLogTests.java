@@ -54,7 +54,7 @@ class EndedLogTests {
     }
 
     private static Memberships formed(long store, @Nullable Continuation continuation) {
-        return Memberships.formed(Membership.configured(Levels.CURRENT, LAYOUT, Quorums.majority(3), 1)
+        return Memberships.formed(Membership.configured(Levels.OLDEST, LAYOUT, Quorums.majority(3), 1)
                 .formed(List.of(new StorageId(1, store), new StorageId(1, store + 1), new StorageId(1, store + 2))),
                 continuation);
     }

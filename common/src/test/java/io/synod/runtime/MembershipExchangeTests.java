@@ -21,11 +21,14 @@ import io.synod.protocol.message.Repropose;
 import io.synod.protocol.message.Submit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How nodes learn of the newest membership, and that they act on nothing that rests on one which they do not know (rules M3, M18). */
 class MembershipExchangeTests {
 
     private static final ClusterLayout LAYOUT = new ClusterLayout(1, 2, 1, false);
+    private static final Levels FORMER_BUILD = new Levels(Levels.OLDEST, Levels.OLDEST);
     private static final NodeId LEARNER = NodeId.of(NodeType.LEARNER, 0);
     private static final Ballot BALLOT = new Ballot(1, 1, 200);
     private static final Submit SUBMIT = new Submit(LogId.UNKNOWN, 1, Bytes.ofUtf8("entries"));
@@ -46,7 +49,7 @@ class MembershipExchangeTests {
     @Test
     void whatANewerMembershipSaysWaitsUntilItIsKnown() {
         cluster.meet(proposer, learner);
-        Memberships formed = formed(Levels.CURRENT, 7);
+        Memberships formed = formed(Levels.OLDEST, 7);
         adopt(proposer, formed);
         proposer.role().sendNextRound(LEARNER, new Heartbeat(LogId.UNKNOWN, BALLOT, 1));
         cluster.settle();
@@ -62,11 +65,11 @@ class MembershipExchangeTests {
     @Test
     void whoKnowsMoreActsOnWhatIsSaidAndTellsTheOther() {
         cluster.meet(proposer, learner);
-        adopt(learner, formed(Levels.CURRENT, 7));
+        adopt(learner, formed(Levels.OLDEST, 7));
         proposer.role().sendNextRound(LEARNER, new Heartbeat(LogId.UNKNOWN, BALLOT, 1));
         cluster.settle();
         assertThat(learner.role().messages()).containsExactly(new Heartbeat(LogId.UNKNOWN, BALLOT, 1));
-        assertThat(proposer.role().memberships.getLast()).isEqualTo(formed(Levels.CURRENT, 7));
+        assertThat(proposer.role().memberships.getLast()).isEqualTo(formed(Levels.OLDEST, 7));
     }
 
     @Test
@@ -75,26 +78,26 @@ class MembershipExchangeTests {
         learner.reportsAtOnce = false;
         learner.role().onNextRound.add(effects -> {
             effects.write(new RecordingRole.TestWrite(1));
-            effects.adopt(formed(Levels.CURRENT, 7));
+            effects.adopt(formed(Levels.OLDEST, 7));
         });
         proposer.role().sendNextRound(LEARNER, new Heartbeat(LogId.UNKNOWN, BALLOT, 1));
         cluster.settle();
-        assertThat(learner.role().memberships.getLast()).isEqualTo(formed(Levels.CURRENT, 7));
+        assertThat(learner.role().memberships.getLast()).isEqualTo(formed(Levels.OLDEST, 7));
         assertThat(proposer.role().memberships.getLast().number()).isZero();
 
         learner.node.committed(1, cluster.now);
         proposer.role().sendNextRound(LEARNER, new Heartbeat(LogId.UNKNOWN, BALLOT, 2));
         cluster.settle();
-        assertThat(proposer.role().memberships.getLast()).isEqualTo(formed(Levels.CURRENT, 7));
+        assertThat(proposer.role().memberships.getLast()).isEqualTo(formed(Levels.OLDEST, 7));
     }
 
     @Test
     void aMembershipOfAnotherLogIsNotTakenOver() {
         cluster.meet(proposer, learner);
-        Memberships own = Memberships.configured(new LogId(5), formed(Levels.CURRENT, 7).newest());
+        Memberships own = Memberships.configured(new LogId(5), formed(Levels.OLDEST, 7).newest());
         adopt(learner, new Memberships(own.logId(), LogId.UNKNOWN,
-                Membership.configured(Levels.CURRENT, LAYOUT, Quorums.majority(1), 1), 1, null, 1));
-        adopt(proposer, formed(Levels.CURRENT, 7));
+                Membership.configured(Levels.OLDEST, LAYOUT, Quorums.majority(1), 1), 1, null, 1));
+        adopt(proposer, formed(Levels.OLDEST, 7));
         cluster.settle();
         proposer.role().sendNextRound(LEARNER, new Heartbeat(LogId.UNKNOWN, BALLOT, 1));
         cluster.settle();
@@ -108,6 +111,12 @@ class MembershipExchangeTests {
                         .withLevels(levels));
     }
 
+    private TestCluster.Host startFormerLearner() {
+        return cluster.start(
+                NodeSettings.of(NodeType.LEARNER, 0, 401, TestCluster.CLUSTER, LAYOUT, TestCluster.DATAGRAM_BYTES)
+                        .withHeapBuffers().withLevels(FORMER_BUILD));
+    }
+
     private void sayTwice(TestCluster.Host host) {
         for (int i = 0; i < 2; i++) {
             host.role().sendNextRound(LEARNER, new Heartbeat(LogId.UNKNOWN, new Ballot(1, 0, 400), 1));
@@ -117,18 +126,19 @@ class MembershipExchangeTests {
 
     @Test
     void aNodeThatMeetsALaterLevelStopsBeforeItActsOnAnything() {
-        TestCluster.Host newer = startOther(new Levels(Levels.TRIAL, Levels.TRIAL));
-        adopt(newer, formed(Levels.TRIAL, 7));
+        TestCluster.Host former = startFormerLearner();
+        TestCluster.Host newer = startOther(new Levels(Levels.LINKS, Levels.LINKS));
+        adopt(newer, formed(Levels.LINKS, 7));
         sayTwice(newer);
-        assertThat(learner.role().messages()).isEmpty();
-        assertThat(learner.node.failure()).isInstanceOf(IncompatibleNodeException.class)
+        assertThat(former.role().messages()).isEmpty();
+        assertThat(former.node.failure()).isInstanceOf(IncompatibleNodeException.class)
                 .hasMessageContaining("speaks protocol level 3, and this build speaks only 2");
     }
 
     @Test
     void aNodeThatMeetsAnEarlierLevelStopsToo() {
-        TestCluster.Host newer = startOther(new Levels(Levels.TRIAL, Levels.TRIAL));
-        adopt(learner, formed(Levels.CURRENT, 7));
+        TestCluster.Host newer = startOther(new Levels(Levels.LINKS, Levels.LINKS));
+        adopt(learner, formed(Levels.OLDEST, 7));
         learner.role().sendNextRound(newer.name, new Report(new StorageId(1, 1), new LogId(1), 1, List.of()));
         cluster.settle();
         learner.role().sendNextRound(newer.name, new Report(new StorageId(1, 1), new LogId(1), 1, List.of()));
@@ -145,7 +155,7 @@ class MembershipExchangeTests {
 
     @Test
     void aClientLearnsWhichLevelItLacks() {
-        int[][] clusterAndClient = {{Levels.TRIAL, Levels.CURRENT}, {Levels.CURRENT, Levels.TRIAL}};
+        int[][] clusterAndClient = {{Levels.LINKS, Levels.OLDEST}, {Levels.OLDEST, Levels.LINKS}};
         for (int[] pair : clusterAndClient) {
             TestCluster.Host member = startOther(new Levels(pair[0], pair[0]));
             adopt(member, formed(pair[0], 7));
@@ -161,7 +171,7 @@ class MembershipExchangeTests {
     /** An application runs on while the cluster recovers from the loss of a quorum. Changes of members count anew then. */
     @Test
     void aClientGoesOnWithTheLogThatContinuesItsOwn() {
-        Memberships former = formed(Levels.CURRENT, 7);
+        Memberships former = formed(Levels.OLDEST, 7);
         Membership first = former.newest();
         Membership second = new Membership(2, first.level(), false, first.quorums(), 1, first.acceptors(),
                 first.proposers(), first.learners());
@@ -179,13 +189,13 @@ class MembershipExchangeTests {
 
     @Test
     void aClientThatMetTheClusterBeforeItsLogWasFormedLearnsItToo() {
-        TestCluster.Host member = startOther(new Levels(Levels.TRIAL, Levels.TRIAL));
-        TestCluster.Host client = startClient(Levels.OWN);
+        TestCluster.Host member = startOther(new Levels(Levels.LINKS, Levels.LINKS));
+        TestCluster.Host client = startClient(FORMER_BUILD);
         client.role().sendNextRound(member.name, SUBMIT);
         cluster.settle();
         assertThat(client.node.failure()).isNull();
 
-        adopt(member, formed(Levels.TRIAL, 7));
+        adopt(member, formed(Levels.LINKS, 7));
         cluster.settle();
         client.role().sendNextRound(member.name, SUBMIT);
         cluster.settle();
@@ -195,9 +205,9 @@ class MembershipExchangeTests {
     /** It begins at its lower level, which the others have left behind. */
     @Test
     void whoSpeaksTheClustersLevelJoinsAlsoWhereNobodySpeaksItsLowerOne() {
-        TestCluster.Host member = startOther(new Levels(Levels.TRIAL, Levels.TRIAL));
-        adopt(member, formed(Levels.TRIAL, 7));
-        TestCluster.Host client = startClient(new Levels(Levels.CURRENT, Levels.TRIAL));
+        TestCluster.Host member = startOther(new Levels(Levels.LINKS, Levels.LINKS));
+        adopt(member, formed(Levels.LINKS, 7));
+        TestCluster.Host client = startClient(new Levels(Levels.OLDEST, Levels.LINKS));
         for (int i = 0; i < 3; i++) {
             client.role().sendNextRound(member.name, SUBMIT);
             cluster.settle();
@@ -212,7 +222,7 @@ class MembershipExchangeTests {
                 NodeSettings.of(NodeType.PROPOSER, 0, 400, TestCluster.CLUSTER, new ClusterLayout(3, 2, 1, false),
                         TestCluster.DATAGRAM_BYTES).withHeapBuffers().withQuorums(new Quorums(3, 1, 3)));
         Membership byMajorities = Membership
-                .configured(Levels.CURRENT, new ClusterLayout(3, 2, 1, false), Quorums.majority(3), 1)
+                .configured(Levels.OLDEST, new ClusterLayout(3, 2, 1, false), Quorums.majority(3), 1)
                 .formed(List.of(new StorageId(1, 1), new StorageId(1, 2), new StorageId(1, 3)));
         other.role().onNextRound.add(effects -> effects.adopt(Memberships.formed(byMajorities)));
         cluster.settle();
@@ -224,15 +234,31 @@ class MembershipExchangeTests {
 
     @Test
     void whoeverKnowsNoMembershipStopsNobody() {
-        sayTwice(startOther(new Levels(Levels.TRIAL, Levels.TRIAL)));
-        assertThat(learner.role().messages()).isEmpty();
-        assertThat(learner.node.failure()).isNull();
-        assertThat(learner.node.counters().rejected(RejectReason.VERSION)).isPositive();
+        TestCluster.Host former = startFormerLearner();
+        sayTwice(startOther(new Levels(Levels.LINKS, Levels.LINKS)));
+        assertThat(former.role().messages()).isEmpty();
+        assertThat(former.node.failure()).isNull();
+        assertThat(former.node.counters().rejected(RejectReason.VERSION)).isPositive();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1", "3, 0"})
+    void aNodeNamesTheClientsThatDoNotSpeakItsHighestLevel(int clientsHighest, int named) {
+        TestCluster.Host member = startOther(Levels.OWN);
+        TestCluster.Host client = startClient(new Levels(Levels.OLDEST, clientsHighest));
+        for (int i = 0; i < 2; i++) {
+            client.role().sendNextRound(member.name, SUBMIT);
+            cluster.settle();
+        }
+
+        assertThat(member.role().messages()).contains(SUBMIT);
+        assertThat(member.node.olderClients(cluster.now)).hasSize(named);
+        assertThat(member.node.olderClients(cluster.now + 4_000_000_000L)).isEmpty();
     }
 
     @Test
     void nodesOfTwoLevelsSpeakTheLowerOne() {
-        TestCluster.Host newer = startOther(new Levels(Levels.CURRENT, Levels.TRIAL));
+        TestCluster.Host newer = startOther(new Levels(Levels.OLDEST, Levels.LINKS));
         cluster.meet(newer, learner);
         Heartbeat heartbeat = new Heartbeat(LogId.UNKNOWN, new Ballot(1, 0, 400), 1);
         newer.role().sendNextRound(LEARNER, heartbeat);
@@ -248,7 +274,7 @@ class MembershipExchangeTests {
 
     @Test
     void m16ANodeThatTakesOverSomethingElseThanTheLogStopsAndSaysBoth() {
-        Membership first = formed(Levels.CURRENT, 7).newest();
+        Membership first = formed(Levels.OLDEST, 7).newest();
         LogId ended = new LogId(0xE);
         Memberships recovered = Memberships.formed(first, new Continuation(ended, 12));
         Memberships changed = recovered.decided(new Membership(2, first.level(), false, first.quorums(), 1,
@@ -264,7 +290,7 @@ class MembershipExchangeTests {
                     "continues log " + ended + " after instance 12", "paxos.cluster.continues=" + ended + ":21");
         }
         TestCluster.Host alone = startContinuing(NodeType.LEARNER, new Continuation(ended, 21));
-        adopt(alone, formed(Levels.CURRENT, 7));
+        adopt(alone, formed(Levels.OLDEST, 7));
         cluster.settle();
         assertThat(alone.node.failure()).hasMessageContaining("continues no other");
     }
@@ -273,7 +299,7 @@ class MembershipExchangeTests {
     @Test
     void m16NobodyStopsForAContinuationThatAnEarlierBuildForgotInARejoin() {
         Continuation continuation = new Continuation(new LogId(0xE), 12);
-        Memberships recovered = Memberships.formed(formed(Levels.CURRENT, 7).newest(), continuation);
+        Memberships recovered = Memberships.formed(formed(Levels.OLDEST, 7).newest(), continuation);
         Membership rejoined = recovered.newest().formed(List.of(new StorageId(2, 8)));
         Memberships told = new Memberships(recovered.logId(), LogId.UNKNOWN, rejoined, 1, null, 1);
         TestCluster.Host host = startContinuing(NodeType.LEARNER, continuation);
@@ -292,7 +318,7 @@ class MembershipExchangeTests {
     @Test
     void aProposerKeepsTheLearnersAndProposersThatOnlyAcceptorsList() {
         ClusterLayout ofAcceptors = new ClusterLayout(1, 3, 3, false);
-        adopt(proposer, Memberships.formed(Membership.configured(Levels.CURRENT, ofAcceptors, Quorums.majority(1), 2)
+        adopt(proposer, Memberships.formed(Membership.configured(Levels.OLDEST, ofAcceptors, Quorums.majority(1), 2)
                 .formed(List.of(new StorageId(1, 7)))));
         cluster.settle();
         assertThat(proposer.node.failure()).isNull();
@@ -305,7 +331,7 @@ class MembershipExchangeTests {
     void m24ANodeThatNobodyKnowsAnyMoreIsToldTheMembersAndNotActedOn() {
         TestCluster.Host removed = cluster.start(NodeSettings.of(NodeType.LEARNER, 1, 600, TestCluster.CLUSTER,
                 new ClusterLayout(1, 2, 2, false), TestCluster.DATAGRAM_BYTES).withHeapBuffers());
-        Memberships known = formed(Levels.CURRENT, 7);
+        Memberships known = formed(Levels.OLDEST, 7);
         Runnable speak = () -> {
             for (int i = 0; i < 5; i++) {
                 removed.role().sendNextRound(proposer.name, new Repropose(1, 1));

@@ -125,7 +125,7 @@ class PeerDirectoryTests {
         List<Member> acceptors = List.of(Member.of(0), new Member(2, new StorageId(1, 1), "127.0.0.1:7999", ""));
 
         directory
-                .use(new Membership(2, Levels.CURRENT, false, Quorums.majority(2), 1, acceptors, List.of(), List.of()));
+                .use(new Membership(2, Levels.OLDEST, false, Quorums.majority(2), 1, acceptors, List.of(), List.of()));
 
         assertThat(directory.address(known)).isEqualTo(new InetSocketAddress("127.0.0.1", 7700));
         assertThat(directory.address(added)).isEqualTo(new InetSocketAddress("127.0.0.1", 7999));

@@ -90,6 +90,7 @@ public final class RecoverCommand implements Callable<Integer> {
         UpCommand.print(directory, next, spec.commandLine().getOut());
         progress.line("The log continues after instance " + continuation.instance() + " (paxos.cluster.continues="
                 + continuation + ").");
+        progress.line("It begins at the oldest protocol level, for older clients; 'synod upgrade' raises that.");
         return ExitStatus.OK.code();
     }
 

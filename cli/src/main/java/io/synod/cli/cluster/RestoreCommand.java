@@ -85,6 +85,7 @@ public final class RestoreCommand implements Callable<Integer> {
             Continuation continuation = Objects.requireNonNull(plan.continuation());
             progress.line("The log continues after instance " + continuation.instance() + " (paxos.cluster.continues="
                     + continuation + ").");
+            progress.line("It begins at the oldest protocol level, for older clients; 'synod upgrade' raises that.");
         }
     }
 

@@ -4,8 +4,10 @@ import io.synod.client.Client;
 import io.synod.client.ClientOutput;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Message;
 import io.synod.role.Effects;
+import io.synod.role.Links;
 import io.synod.role.Output;
 import io.synod.role.Role;
 import io.synod.role.Sender;
@@ -86,6 +88,16 @@ public final class ClosedLoopLoad implements Role {
     @Override
     public RoleType type() {
         return client.type();
+    }
+
+    @Override
+    public void useLinks(Links links) {
+        client.useLinks(links);
+    }
+
+    @Override
+    public void onMemberships(Memberships memberships, long nowNanos, Effects effects) {
+        client.onMemberships(memberships, nowNanos, effects);
     }
 
     @Override

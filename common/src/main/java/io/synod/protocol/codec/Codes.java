@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /** The bytes that stand for enumerated fields. Written out, so that the order of an enum may change. */
 final class Codes {
 
+    /** Stands in the place of the flag that a message has or asks for batches, where it has or asks for their envelopes. */
+    static final byte ENVELOPES = 2;
+
     private Codes() {}
 
     static byte of(boolean flag) {

@@ -33,6 +33,7 @@ public final class DatagramReader {
     private final MessageDecoder decoder;
     private final WireReader reader = new WireReader();
     private final CRC32C crc = new CRC32C();
+    private final LinkFrames linkFrames = new LinkFrames();
     private final List<Message> messages = new ArrayList<>();
 
     private boolean sealedExpected;
@@ -44,7 +45,7 @@ public final class DatagramReader {
     private NodeType senderType = NodeType.CLIENT;
     private int[] fragments = new int[8];
     private int fragmentCount;
-    private int level = Levels.CURRENT;
+    private int level = Levels.OLDEST;
 
     /** Makes a reader of the levels that this build speaks. */
     public DatagramReader(long clusterId, ClusterLayout layout) {
@@ -86,6 +87,7 @@ public final class DatagramReader {
         start = datagram.position();
         messages.clear();
         fragmentCount = 0;
+        linkFrames.clear();
         int length = datagram.remaining();
         int checkBytes = sealedExpected ? DatagramCipher.TAG_BYTES : DatagramLayout.CHECK_BYTES;
         end = start + length - checkBytes;
@@ -99,7 +101,7 @@ public final class DatagramReader {
             return RejectReason.MAGIC;
         }
         level = datagram.get(start + DatagramLayout.VERSION_AT);
-        if (level < Levels.CURRENT) {
+        if (level < Levels.OLDEST) {
             return RejectReason.VERSION;
         }
         RejectReason rejected = judgeFlags(datagram.get(start + DatagramLayout.FLAGS_AT));
@@ -210,6 +212,7 @@ public final class DatagramReader {
         if (rejected != null) {
             messages.clear();
             fragmentCount = 0;
+            linkFrames.clear();
         }
         return rejected;
     }
@@ -226,9 +229,7 @@ public final class DatagramReader {
             if (length > end - body) {
                 return RejectReason.MESSAGE_LENGTH;
             }
-            RejectReason rejected =
-                    typeCode == MessageType.FRAGMENT_CODE ? readFragment(body, length)
-                            : readMessage(typeCode, body, length);
+            RejectReason rejected = readFrame(typeCode, body, length);
             if (rejected != null) {
                 return rejected;
             }
@@ -237,8 +238,16 @@ public final class DatagramReader {
         return null;
     }
 
+    private @Nullable RejectReason readFrame(int typeCode, int body, int length) {
+        if (LinkFrames.isCode(typeCode) && level >= Levels.LINKS && !isOfOtherLevel()) {
+            reader.reset(buffer, body, body + length);
+            return linkFrames.read(typeCode, reader, buffer, body);
+        }
+        return typeCode == MessageType.FRAGMENT_CODE ? readFragment(body, length) : readMessage(typeCode, body, length);
+    }
+
     private @Nullable RejectReason readMessage(int typeCode, int body, int length) {
-        MessageType type = MessageType.ofCode(typeCode, level);
+        MessageType type = MessageType.ofCode(typeCode);
         if (MessageType.isRetired(typeCode) || (isOfOtherLevel() && (type == null || !type.isOfEveryLevel()))) {
             return null;
         }
@@ -290,7 +299,12 @@ public final class DatagramReader {
         return messages;
     }
 
-    /** How many fragments the datagram holds, beside its messages. */
+    /** What the datagram holds for the link from its sender; the object is used again for the next. */
+    public LinkFrames linkFrames() {
+        return linkFrames;
+    }
+
+    /** How many fragments that are named by a hash the datagram holds, beside its messages. */
     public int fragmentCount() {
         return fragmentCount;
     }
@@ -303,7 +317,7 @@ public final class DatagramReader {
      */
     public @Nullable RejectReason readJoined(Bytes joined) {
         messages.clear();
-        MessageType type = MessageType.ofCode(joined.at(0), level);
+        MessageType type = MessageType.ofCode(joined.at(0));
         if (type == null) {
             return RejectReason.MESSAGE_TYPE;
         }

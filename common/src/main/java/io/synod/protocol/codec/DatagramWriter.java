@@ -14,7 +14,7 @@ public final class DatagramWriter {
     private final SenderHeader sender;
     private final ByteBuffer buffer;
     private final CRC32C crc = new CRC32C();
-    private int level = Levels.CURRENT;
+    private int level = Levels.OLDEST;
     private int membershipNumber;
 
     /**
@@ -71,6 +71,21 @@ public final class DatagramWriter {
         buffer.put((byte) MessageType.of(message).code()).putShort((short) size);
         MessageEncoder.encode(message, level, buffer);
         return true;
+    }
+
+    /** Adds a fragment of a link if there is room, as there is in an empty datagram; returns whether there was. */
+    public boolean append(LinkFragment fragment, EncodedMessage message) {
+        return LinkFrames.write(fragment, message, buffer);
+    }
+
+    /** The same for an acknowledgement. */
+    public boolean append(Acknowledgement acknowledgement) {
+        return LinkFrames.write(acknowledgement, buffer);
+    }
+
+    /** Adds the {@linkplain LinkFrames#stampMicros times} of a link if there is room; returns whether there was. */
+    public boolean appendTimes(int stampMicros, int echoMicros) {
+        return LinkFrames.writeTimes(stampMicros, echoMicros, buffer);
     }
 
     /** Adds a part of a large message to an empty datagram. */

@@ -34,10 +34,7 @@ public final class LargeMessage {
         if (message == encoded) {
             return;
         }
-        if (size > ProtocolLimits.MESSAGE_BYTES_MAX) {
-            throw new IllegalArgumentException("a " + MessageType.of(message) + " of " + size
-                    + " bytes is larger than the largest message, " + ProtocolLimits.MESSAGE_BYTES_MAX + " bytes");
-        }
+        requireAllowed(message, size);
         length = 1 + size;
         if (array.length < length) {
             array = new byte[length];
@@ -47,6 +44,13 @@ public final class LargeMessage {
         MessageEncoder.encode(message, level, out);
         hash = contentHash.of(array, length);
         encoded = message;
+    }
+
+    static void requireAllowed(Message message, int size) {
+        if (size > ProtocolLimits.MESSAGE_BYTES_MAX) {
+            throw new IllegalArgumentException("a " + MessageType.of(message) + " of " + size
+                    + " bytes is larger than the largest message, " + ProtocolLimits.MESSAGE_BYTES_MAX + " bytes");
+        }
     }
 
     /** Forgets the message, and the memory that it took if that was much. */

@@ -28,7 +28,6 @@ import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.LearnerRegistered;
-import io.synod.protocol.message.LevelTrial;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
@@ -79,16 +78,16 @@ final class MessageDecoder {
                     case PREPARE -> new Prepare(ballot(in), first(in), logId(in));
                     case PROMISE -> promise(in);
                     case ACCEPT -> new Accept(ballot(in), first(in), batch(in, in.remaining()));
-                    case ACCEPTED -> accepted(in);
+                    case ACCEPTED -> accepted(level, in);
                     case PREEMPTED -> new Preempted(ballot(in), ballot(in), instance(in));
                     case ACCEPT_REFUSED -> acceptRefused(in);
                     case TRIMMED -> new Trimmed(instance(in));
-                    case HEARTBEAT -> heartbeat(level, in);
+                    case HEARTBEAT -> new Heartbeat(logId(in), ballot(in), instance(in));
                     case ACCEPTOR_STATE -> acceptorState(in);
-                    case LEARNER_HI -> new RegisterLearner(logId(in), instance(in), in.getBoolean());
+                    case LEARNER_HI -> registerLearner(level, in);
                     case LEARNER_OK -> new LearnerRegistered(logId(in), instance(in), instance(in), in.getBoolean());
                     case LEARNER_DEL -> new DeregisterLearner();
-                    case REPEAT -> repeat(in);
+                    case REPEAT -> repeat(level, in);
                     case REPROPOSE -> repropose(in);
                     case REPORT -> report(in);
                     case TRIM_REQUEST -> trimRequest(in);
@@ -111,18 +110,23 @@ final class MessageDecoder {
                     case READ_QUESTION -> new ReadQuestion(in.getLong(), knownLogId(in));
                     case READ_ANSWER ->
                             new ReadAnswer(in.getLong(), knownLogId(in), knownStorageId(in), instance(in));
-                    case LEVEL_TRIAL -> new LevelTrial(in.getLong());
                 };
         in.requireEnd();
         return in.rejected() == null ? message : null;
     }
 
-    private Heartbeat heartbeat(int level, WireReader in) {
-        Heartbeat heartbeat = new Heartbeat(logId(in), ballot(in), instance(in));
-        if (level >= Levels.TRIAL) {
-            in.require(in.getLong() == ~heartbeat.watermark());
-        }
-        return heartbeat;
+    private static RegisterLearner registerLearner(int level, WireReader in) {
+        LogId logId = logId(in);
+        long delivered = instance(in);
+        int contents = contents(level, in);
+        return new RegisterLearner(logId, delivered, contents > 0, contents == Codes.ENVELOPES);
+    }
+
+    /** Reads 0 for votes alone, 1 for batches, or {@link Codes#ENVELOPES}. */
+    private static int contents(int level, WireReader in) {
+        int code = in.getUnsignedByte();
+        in.require(code <= (level >= Levels.LINKS ? Codes.ENVELOPES : 1));
+        return code;
     }
 
     private @Nullable PromisePage promise(WireReader in) {
@@ -149,12 +153,13 @@ final class MessageDecoder {
                 : null;
     }
 
-    private Accepted accepted(WireReader in) {
+    private Accepted accepted(int level, WireReader in) {
         Ballot ballot = ballot(in);
         long instance = first(in);
         long checksum = in.getLong();
-        Bytes value = in.getBoolean() ? batch(in, in.remaining()) : null;
-        return new Accepted(ballot, instance, checksum, value);
+        int contents = contents(level, in);
+        Bytes value = contents > 0 ? batch(in, in.remaining()) : null;
+        return new Accepted(ballot, instance, checksum, value, contents == Codes.ENVELOPES);
     }
 
     private @Nullable AcceptRefused acceptRefused(WireReader in) {
@@ -195,11 +200,12 @@ final class MessageDecoder {
     }
 
     /** Any end is taken, however far: the answer is bounded by who gives it. */
-    private static ResendRequest repeat(WireReader in) {
+    private static ResendRequest repeat(int level, WireReader in) {
         long first = first(in);
         long last = in.getLong();
         in.require(last >= first);
-        return new ResendRequest(first, last, in.getBoolean());
+        int contents = contents(level, in);
+        return new ResendRequest(first, last, contents > 0, contents == Codes.ENVELOPES);
     }
 
     private static Repropose repropose(WireReader in) {

@@ -23,7 +23,6 @@ import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.LearnerRegistered;
-import io.synod.protocol.message.LevelTrial;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
@@ -54,14 +53,6 @@ final class MessageEncoder {
 
     /** Writes {@link MessageSize#of} bytes at the buffer's position; there must be room for them. */
     static void encode(Message message, int level, ByteBuffer out) {
-        encode(message, out);
-        if (level >= Levels.TRIAL && message instanceof Heartbeat heartbeat) {
-            // A further field, by which tests see that nodes of two levels understand each other.
-            out.putLong(~heartbeat.watermark());
-        }
-    }
-
-    private static void encode(Message message, ByteBuffer out) {
         switch (message) {
             case Prepare prepare -> {
                 ballot(prepare.ballot(), out);
@@ -91,7 +82,8 @@ final class MessageEncoder {
             }
             case AcceptorBeacon state -> acceptorState(state, out);
             case RegisterLearner hi ->
-                    out.putLong(hi.logId().value()).putLong(hi.delivered()).put(Codes.of(hi.values()));
+                    out.putLong(hi.logId().value()).putLong(hi.delivered())
+                            .put(wish(hi.values(), hi.envelopes(), level));
             case LearnerRegistered ok ->
                     out.putLong(ok.logId().value())
                             .putLong(ok.trimPoint())
@@ -99,7 +91,8 @@ final class MessageEncoder {
                             .put(Codes.of(ok.values()));
             case DeregisterLearner _ -> {}
             case ResendRequest repeat ->
-                    out.putLong(repeat.first()).putLong(repeat.last()).put(Codes.of(repeat.values()));
+                    out.putLong(repeat.first()).putLong(repeat.last())
+                            .put(wish(repeat.values(), repeat.envelopes(), level));
             case Repropose repropose -> out.putLong(repropose.first()).putLong(repropose.last());
             case Report report -> report(report, out);
             case TrimRequest request -> {
@@ -160,7 +153,6 @@ final class MessageEncoder {
                 storageId(answer.storageId(), out);
                 out.putLong(answer.highest());
             }
-            case LevelTrial trial -> out.putLong(trial.sequence());
         }
     }
 
@@ -193,12 +185,18 @@ final class MessageEncoder {
     }
 
     private static void accepted(Accepted accepted, ByteBuffer out) {
-        ballot(accepted.ballot(), out);
         Bytes value = accepted.value();
-        out.putLong(accepted.instance()).putLong(accepted.checksum()).put(Codes.of(value != null));
+        ballot(accepted.ballot(), out);
+        out.putLong(accepted.instance()).putLong(accepted.checksum())
+                .put(accepted.envelopes() ? Codes.ENVELOPES : Codes.of(value != null));
         if (value != null) {
             value.writeTo(out);
         }
+    }
+
+    /** Below {@link Levels#LINKS} there are no envelopes, so a learner that wants them asks for whole batches. */
+    private static byte wish(boolean values, boolean envelopes, int level) {
+        return values && envelopes && level >= Levels.LINKS ? Codes.ENVELOPES : Codes.of(values);
     }
 
     private static void acceptorState(AcceptorBeacon state, ByteBuffer out) {

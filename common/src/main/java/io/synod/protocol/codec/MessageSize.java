@@ -1,6 +1,5 @@
 package io.synod.protocol.codec;
 
-import io.synod.protocol.Levels;
 import io.synod.protocol.membership.MembershipBytes;
 import io.synod.protocol.message.Accept;
 import io.synod.protocol.message.AcceptRefused;
@@ -18,7 +17,6 @@ import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.LearnerRegistered;
-import io.synod.protocol.message.LevelTrial;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
@@ -60,12 +58,7 @@ public final class MessageSize {
 
     private MessageSize() {}
 
-    /** Returns the length of the message's body in bytes at a protocol level, its frame not counted. */
-    public static int of(Message message, int level) {
-        return level >= Levels.TRIAL && message instanceof Heartbeat ? of(message) + Long.BYTES : of(message);
-    }
-
-    /** Returns the length of the message's body in bytes at {@link Levels#CURRENT}, its frame not counted. */
+    /** Returns the length of the message's body in bytes, its frame not counted. */
     public static int of(Message message) {
         return switch (message) {
             case Prepare _ -> BALLOT + INSTANCE + LOG_ID;
@@ -103,7 +96,6 @@ public final class MessageSize {
             case MembershipUpdate update -> MembershipBytes.of(update.memberships()).length;
             case ReadQuestion _ -> 8 + LOG_ID;
             case ReadAnswer _ -> 8 + LOG_ID + STORAGE_ID + INSTANCE;
-            case LevelTrial _ -> 8;
         };
     }
 

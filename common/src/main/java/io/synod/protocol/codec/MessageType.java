@@ -1,6 +1,5 @@
 package io.synod.protocol.codec;
 
-import io.synod.protocol.Levels;
 import io.synod.protocol.message.Accept;
 import io.synod.protocol.message.AcceptRefused;
 import io.synod.protocol.message.Accepted;
@@ -16,7 +15,6 @@ import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.LearnerRegistered;
-import io.synod.protocol.message.LevelTrial;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
@@ -72,8 +70,7 @@ public enum MessageType {
     KEY_LOCATED(33, KeyLocated.class),
     MEMBERSHIP(34, MembershipUpdate.class),
     READ_QUESTION(35, ReadQuestion.class),
-    READ_ANSWER(36, ReadAnswer.class),
-    LEVEL_TRIAL(126, LevelTrial.class);
+    READ_ANSWER(36, ReadAnswer.class);
 
     /** Stands in a frame that holds a part of a message instead of a message. */
     public static final int FRAGMENT_CODE = 127;
@@ -105,10 +102,9 @@ public enum MessageType {
         return messageClass;
     }
 
-    /** Returns the type of a code at a protocol level, or null if the code names none there. */
-    public static @Nullable MessageType ofCode(int code, int level) {
-        MessageType type = code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
-        return type == LEVEL_TRIAL && level < Levels.TRIAL ? null : type;
+    /** Returns the type of a code, or null if the code names none. */
+    public static @Nullable MessageType ofCode(int code) {
+        return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
     }
 
     /**
@@ -159,7 +155,6 @@ public enum MessageType {
             case MembershipUpdate _ -> MEMBERSHIP;
             case ReadQuestion _ -> READ_QUESTION;
             case ReadAnswer _ -> READ_ANSWER;
-            case LevelTrial _ -> LEVEL_TRIAL;
         };
     }
 }

@@ -11,8 +11,13 @@ final class EntryLayout {
     static final int KIND_KEYED_VALUE = 6;
 
     static final int KIND_MEMBERS = 7;
-    /** Exists only at {@link io.synod.protocol.Levels#TRIAL}. */
-    static final int KIND_TRIAL = 126;
+
+    /** These two kinds stand only in {@link Envelopes}, never in a batch. */
+    static final int KIND_ENVELOPE = 124;
+
+    static final int KIND_KEYED_ENVELOPE = 125;
+    /** Exists from protocol level {@link io.synod.protocol.Levels#LINKS} on. */
+    static final int KIND_LEVEL_MARK = 126;
 
     /** Kind (1 byte) and length of the body (4 bytes). */
     static final int HEADER_BYTES = 5;
@@ -23,6 +28,9 @@ final class EntryLayout {
 
     /** Session, first number and count, before the values themselves. */
     static final int VALUES_PREFIX_BYTES = SESSION_BODY_BYTES + 8 + 4;
+
+    /** The same, and the length of the values that are left out. */
+    static final int ENVELOPE_BODY_BYTES = VALUES_PREFIX_BYTES + 4;
 
     /** Session, number and the key's length, before the key and the value. */
     static final int KEYED_PREFIX_BYTES = SESSION_BODY_BYTES + 8 + 1;

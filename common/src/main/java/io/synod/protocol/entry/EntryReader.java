@@ -17,11 +17,23 @@ public final class EntryReader {
     private final Bytes batch;
     private final int level;
     private final ByteBuffer in;
+    private final boolean ofEnvelopes;
+    private int leftOutBytes;
+
+    /** Envelopes stand for no more than a batch can hold. */
+    private int envelopedBytesLeft = ProtocolLimits.BATCH_BYTES_MAX;
+
     private int ordinal = -1;
     private boolean malformed;
 
     /** @param level the protocol level of the membership that governs the instance: what an entry does follows that, not the build */
     public EntryReader(Bytes batch, int level) {
+        this(batch, level, false);
+    }
+
+    /** @param ofEnvelopes whether the bytes are the {@link Envelopes} of a batch, whose values are read as empty ones */
+    public EntryReader(Bytes batch, int level, boolean ofEnvelopes) {
+        this.ofEnvelopes = ofEnvelopes;
         this.level = level;
         this.batch = batch;
         this.in = batch.buffer();
@@ -42,12 +54,18 @@ public final class EntryReader {
         return in.position();
     }
 
+    /** How many bytes the values of the entry last returned have in the batch and not here; 0 unless envelopes are read. */
+    public int leftOutBytes() {
+        return leftOutBytes;
+    }
+
     /** Returns the next entry, or null at the end or at a byte that does not fit. */
     public @Nullable LogEntry next() {
         if (malformed || !in.hasRemaining()) {
             return null;
         }
         int start = in.position();
+        leftOutBytes = 0;
         LogEntry entry = read();
         if (entry == null || ordinal + 1 >= ProtocolLimits.ENTRIES_MAX) {
             malformed = true;
@@ -77,7 +95,8 @@ public final class EntryReader {
             case EntryLayout.KIND_VALUES -> length >= EntryLayout.VALUES_PREFIX_BYTES ? values(length) : null;
             case EntryLayout.KIND_KEYED_VALUE -> length >= EntryLayout.KEYED_PREFIX_BYTES ? keyedValue(length) : null;
             case EntryLayout.KIND_MEMBERS -> members(length);
-            case EntryLayout.KIND_TRIAL -> length == 0 && level >= Levels.TRIAL ? new LogEntry.Trial() : null;
+            case EntryLayout.KIND_LEVEL_MARK -> length == 0 && level >= Levels.LINKS ? new LogEntry.LevelMark() : null;
+            case EntryLayout.KIND_ENVELOPE, EntryLayout.KIND_KEYED_ENVELOPE -> envelope(kind, length);
             default -> null;
         };
     }
@@ -134,6 +153,25 @@ public final class EntryReader {
         return body.intAt(0) == bodyBytes - EntryLayout.VALUE_LENGTH_BYTES
                 ? new LogEntry.KeyedValue(key, new LogEntry.Values(session, number, 1, body))
                 : null;
+    }
+
+    private @Nullable LogEntry envelope(int kind, int length) {
+        if (!ofEnvelopes || length != EntryLayout.ENVELOPE_BODY_BYTES) {
+            return null;
+        }
+        SessionId session = session();
+        long firstNumber = in.getLong();
+        int count = in.getInt();
+        int bodyBytes = in.getInt();
+        boolean keyed = kind == EntryLayout.KIND_KEYED_ENVELOPE;
+        if (!isNumber(firstNumber) || count < 1 || count > (keyed ? 1 : ProtocolLimits.VALUES_MAX)
+                || bodyBytes < count * EntryLayout.VALUE_LENGTH_BYTES || bodyBytes > envelopedBytesLeft) {
+            return null;
+        }
+        envelopedBytesLeft -= bodyBytes;
+        LogEntry.Values empty = new LogEntry.Values(session, firstNumber, count, Envelopes.emptyValues(count));
+        leftOutBytes = bodyBytes - empty.body().length();
+        return keyed ? new LogEntry.KeyedValue(Envelopes.ANY_KEY, empty) : empty;
     }
 
     private @Nullable LogEntry members(int length) {

@@ -50,9 +50,19 @@ public final class EntryWriter {
         return this;
     }
 
-    public EntryWriter trial() {
-        header(EntryLayout.KIND_TRIAL, 0);
+    /** Adds the entry that follows the genesis entry in a log that is formed at protocol level 3. */
+    public EntryWriter levelMark() {
+        header(EntryLayout.KIND_LEVEL_MARK, 0);
         return this;
+    }
+
+    /** Adds what stands for values in {@link Envelopes}. */
+    void envelope(LogEntry.Values block, boolean keyed) {
+        header(keyed ? EntryLayout.KIND_KEYED_ENVELOPE : EntryLayout.KIND_ENVELOPE, EntryLayout.ENVELOPE_BODY_BYTES);
+        putSession(block.session());
+        putLong(block.firstNumber());
+        putInt(block.count());
+        putInt(block.body().length());
     }
 
     public EntryWriter renew(SessionId session) {

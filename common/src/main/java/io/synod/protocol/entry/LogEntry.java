@@ -89,10 +89,8 @@ public sealed interface LogEntry {
         }
     }
 
-    /**
-     * Means nothing, and exists only at {@link io.synod.protocol.Levels#TRIAL}: a leader puts one into the first batch of a log there.
-     */
-    record Trial() implements LogEntry {}
+    /** Follows the genesis entry in a log that was formed at protocol level 3, where no change of members names that level. */
+    record LevelMark() implements LogEntry {}
 
     /**
      * One value of a session that has an idempotency key: where the key is remembered, the value is not delivered.

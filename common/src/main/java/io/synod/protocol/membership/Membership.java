@@ -2,6 +2,7 @@ package io.synod.protocol.membership;
 
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Ids;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.Mixing;
 import io.synod.protocol.NodeId;
@@ -157,12 +158,14 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns the id of the log that acceptors form with this membership: a hash of their ids and storage ids and of the sizes of their
-     * quorums, so that acceptors that disagree on one of these form none. Proposers and learners are not part of it: each
+     * Returns the id of the log that acceptors form with this membership: a hash of their ids and storage ids, of the sizes of their
+     * quorums and of the level, so that acceptors that disagree on one of these form none. Proposers and learners are not part of it: each
      * node may know others at first.
      */
     public LogId logId() {
-        long hash = Mixing.mix(((long) quorums.phase1() << 16) + (quorums.phase2() << 1) + (replicas ? 1 : 0));
+        long aboveOldest = (long) level - Levels.OLDEST;
+        long hash = Mixing.mix((aboveOldest << 32) + ((long) quorums.phase1() << 16) + (quorums.phase2() << 1)
+                + (replicas ? 1 : 0));
         for (Member acceptor : acceptors) {
             StorageId id = acceptor.storageId();
             hash = Mixing.mix(hash ^ Mixing.mix(acceptor.id()) ^ Long.rotateLeft(Mixing.mix(id.generation()), 7)

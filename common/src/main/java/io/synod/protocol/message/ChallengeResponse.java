@@ -5,4 +5,23 @@ package io.synod.protocol.message;
  *
  * @param token the token of the challenge
  */
-public record ChallengeResponse(long token) implements NodeMessage, ProposerMessage {}
+public record ChallengeResponse(long token) implements NodeMessage, ProposerMessage {
+
+    /** "SYND", then three zero bytes; the level follows. */
+    private static final long LEVEL_PREFIX = 0x53594E44_00000000L;
+
+    private static final long LEVEL_MASK = 0xFF;
+
+    /**
+     * Returns the response by which a client tells the highest protocol level that it speaks. A build of level 2 passes
+     * over a response that it did not ask for, where it would refuse a new message.
+     */
+    public static ChallengeResponse ofLevel(int highest) {
+        return new ChallengeResponse(LEVEL_PREFIX | highest);
+    }
+
+    /** Returns the level that {@link #ofLevel} was given; 0 for a response to a challenge. */
+    public int level() {
+        return (token & ~LEVEL_MASK) == LEVEL_PREFIX ? (int) (token & LEVEL_MASK) : 0;
+    }
+}

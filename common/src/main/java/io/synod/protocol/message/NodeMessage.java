@@ -4,5 +4,4 @@ package io.synod.protocol.message;
 public sealed interface NodeMessage extends Message
         permits Challenge,
         ChallengeResponse,
-        MembershipUpdate,
-        LevelTrial {}
+        MembershipUpdate {}

@@ -9,5 +9,13 @@ import io.synod.protocol.LogId;
  * @param logId the log the learner knows, or {@link LogId#UNKNOWN}; an acceptor that is told of a log it lacks stays out
  * @param delivered the last instance the learner delivered
  * @param values whether this acceptor is to send values; the others send votes alone
+ * @param envelopes whether the {@linkplain io.synod.protocol.entry.Envelopes envelopes} will do in the place of values
  */
-public record RegisterLearner(LogId logId, long delivered, boolean values) implements AcceptorMessage {}
+public record RegisterLearner(LogId logId, long delivered, boolean values, boolean envelopes)
+        implements AcceptorMessage {
+
+    /** Asks for votes alone, or for whole batches. */
+    public RegisterLearner(LogId logId, long delivered, boolean values) {
+        this(logId, delivered, values, false);
+    }
+}

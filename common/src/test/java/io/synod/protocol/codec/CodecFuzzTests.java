@@ -77,7 +77,7 @@ class CodecFuzzTests {
             writer.begin();
             Message message = samples.draw();
             if (random.nextInt(8) == 0) {
-                large.encode(message, MessageSize.of(message), Levels.CURRENT);
+                large.encode(message, MessageSize.of(message), Levels.OLDEST);
                 writer.appendFragment(large, 0);
                 large.clear();
             } else {
@@ -139,7 +139,7 @@ class CodecFuzzTests {
     private static void header(ByteBuffer datagram) {
         datagram.clear()
                 .putInt(DatagramLayout.MAGIC)
-                .put((byte) Levels.CURRENT)
+                .put((byte) Levels.OLDEST)
                 .put((byte) 0)
                 .put((byte) 0)
                 .put((byte) NodeType.ACCEPTOR.code())

@@ -20,8 +20,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class CodecRoundTripTests {
 
-    private static final Levels LEVELS = new Levels(Levels.CURRENT, Levels.TRIAL);
-    private static final Membership TRIAL = Membership.configured(Levels.TRIAL, Samples.LAYOUT, Quorums.majority(3), 1);
+    private static final Levels LEVELS = new Levels(Levels.OLDEST, Levels.LINKS);
+    private static final Membership NEWEST =
+            Membership.configured(Levels.LINKS, Samples.LAYOUT, Quorums.majority(3), 1);
     private static final SenderHeader SENDER = new SenderHeader(77, NodeType.ACCEPTOR, 2, -5);
 
     @Test
@@ -35,11 +36,11 @@ class CodecRoundTripTests {
         for (MessageType type : MessageType.values()) {
             typed.add(type.messageClass());
             codes.add(type.code());
-            assertThat(MessageType.ofCode(type.code(), Levels.TRIAL)).isEqualTo(type);
+            assertThat(MessageType.ofCode(type.code())).isEqualTo(type);
         }
         assertThat(typed).isEqualTo(permitted);
         assertThat(codes).hasSize(permitted.size()).doesNotContain(MessageType.FRAGMENT_CODE);
-        assertThat(permitted).hasSize(34);
+        assertThat(permitted).hasSize(33);
     }
 
     @ParameterizedTest
@@ -47,16 +48,16 @@ class CodecRoundTripTests {
     void everyMessageComesBackAsItWas(MessageType type) {
         Samples samples = new Samples(new Random(type.code()), 200);
         DatagramWriter writer = new DatagramWriter(SENDER, ByteBuffer.allocateDirect(8_972));
-        writer.begin(TRIAL);
+        writer.begin(NEWEST);
         DatagramReader reader = new DatagramReader(77, Samples.LAYOUT, LEVELS);
         for (int i = 0; i < 2_000; i++) {
             Message message = samples.draw(type);
             assertThat(message).isInstanceOf(type.messageClass());
             assertThat(MessageType.of(message)).isEqualTo(type);
             writer.begin();
-            assertThat(writer.append(message, MessageSize.of(message, Levels.TRIAL))).isTrue();
+            assertThat(writer.append(message, MessageSize.of(message))).isTrue();
             ByteBuffer datagram = writer.finish(i + 1);
-            assertThat(datagram.remaining()).isEqualTo(40 + 3 + MessageSize.of(message, Levels.TRIAL) + 4);
+            assertThat(datagram.remaining()).isEqualTo(40 + 3 + MessageSize.of(message) + 4);
             assertThat(reader.readHeader(datagram)).isNull();
             assertThat(reader.readMessages()).as("%s", message).isNull();
             assertThat(reader.messages()).containsExactly(message);
@@ -71,14 +72,13 @@ class CodecRoundTripTests {
     void manyMessagesShareADatagramAndKeepTheirOrder() {
         Samples samples = new Samples(new Random(1), 20);
         DatagramWriter writer = new DatagramWriter(SENDER, ByteBuffer.allocate(1_472));
-        writer.begin(TRIAL);
+        writer.begin(NEWEST);
         DatagramReader reader = new DatagramReader(77, Samples.LAYOUT, LEVELS);
         for (int round = 0; round < 200; round++) {
             List<Message> sent = new ArrayList<>();
             writer.begin();
             assertThat(writer.isEmpty()).isTrue();
-            for (Message next = samples.draw(); writer.append(next, MessageSize.of(next, Levels.TRIAL)); next =
-                    samples.draw()) {
+            for (Message next = samples.draw(); writer.append(next, MessageSize.of(next)); next = samples.draw()) {
                 sent.add(next);
             }
             ByteBuffer datagram = writer.finish(1);

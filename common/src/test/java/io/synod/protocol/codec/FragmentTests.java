@@ -325,7 +325,7 @@ class FragmentTests {
 
     private static LargeMessage encode(Message message) {
         LargeMessage large = new LargeMessage();
-        large.encode(message, MessageSize.of(message), Levels.CURRENT);
+        large.encode(message, MessageSize.of(message), Levels.OLDEST);
         return large;
     }
 

@@ -29,7 +29,6 @@ import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.LearnerRegistered;
-import io.synod.protocol.message.LevelTrial;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
@@ -117,15 +116,14 @@ final class Samples {
             case READ_QUESTION -> new ReadQuestion(random.nextLong(), new LogId(random.nextLong() | 1));
             case READ_ANSWER ->
                     new ReadAnswer(random.nextLong(), new LogId(random.nextLong() | 1), storageId(), instance());
-            case LEVEL_TRIAL -> new LevelTrial(random.nextLong());
         };
     }
 
     private Memberships memberships() {
-        Membership first = Membership.configured(Levels.CURRENT, LAYOUT, Quorums.majority(LAYOUT.acceptors()), 1)
+        Membership first = Membership.configured(Levels.OLDEST, LAYOUT, Quorums.majority(LAYOUT.acceptors()), 1)
                 .formed(List.of(storageId(), storageId(), storageId()));
         List<Member> learners = List.of(new Member(7, StorageId.UNKNOWN, "10.0.0.8:7807", "löwe.example:8807"));
-        Membership second = new Membership(2, Levels.CURRENT, false, new Quorums(3, 1, 3), 1, first.acceptors(),
+        Membership second = new Membership(2, Levels.OLDEST, false, new Quorums(3, 1, 3), 1, first.acceptors(),
                 List.of(new Member(3, StorageId.UNKNOWN, "10.0.0.8:7803", "")), learners);
         Memberships memberships = Memberships.formed(first);
         return random.nextBoolean() ? memberships

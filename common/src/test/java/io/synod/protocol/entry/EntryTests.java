@@ -20,7 +20,7 @@ class EntryTests {
     private static final SessionId SESSION = new SessionId(5, 2);
 
     private static List<LogEntry> read(Bytes batch) {
-        EntryReader reader = new EntryReader(batch, Levels.CURRENT);
+        EntryReader reader = new EntryReader(batch, Levels.OLDEST);
         List<LogEntry> entries = new ArrayList<>();
         for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
             entries.add(entry);
@@ -86,7 +86,7 @@ class EntryTests {
             for (int change : new int[] {-1, 1, 100}) {
                 byte[] bad = good.clone();
                 bad[at] += (byte) change;
-                EntryReader reader = new EntryReader(Bytes.wrap(bad), Levels.CURRENT);
+                EntryReader reader = new EntryReader(Bytes.wrap(bad), Levels.OLDEST);
                 assertThat(reader.next()).as("byte %s by %s", at, change).isNull();
                 assertThat(reader.isMalformed()).isTrue();
                 assertThat(reader.position()).isZero();

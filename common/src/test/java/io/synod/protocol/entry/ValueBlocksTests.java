@@ -19,7 +19,7 @@ class ValueBlocksTests {
         EntryWriter writer = new EntryWriter(64).beginValues(SESSION, 7);
         values.forEach(writer::value);
         return (LogEntry.Values) Objects.requireNonNull(
-                new EntryReader(writer.endValues().take(), Levels.CURRENT).next());
+                new EntryReader(writer.endValues().take(), Levels.OLDEST).next());
     }
 
     @Test

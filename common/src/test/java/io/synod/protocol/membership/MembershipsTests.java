@@ -23,7 +23,7 @@ class MembershipsTests {
             List.of(new StorageId(1, 10), new StorageId(1, 11), new StorageId(2, 12));
 
     private static Membership configured(Quorums quorums) {
-        return Membership.configured(Levels.CURRENT, LAYOUT, quorums, 2);
+        return Membership.configured(Levels.OLDEST, LAYOUT, quorums, 2);
     }
 
     private final Memberships formed = Memberships.formed(configured(Quorums.majority(3)).formed(STORES));
@@ -88,7 +88,7 @@ class MembershipsTests {
         ClusterLayout largest = new ClusterLayout(Quorums.ACCEPTORS_MAX, NodeType.IDS_MAX, NodeType.IDS_MAX, false);
         List<StorageId> stores = Collections.nCopies(Quorums.ACCEPTORS_MAX, new StorageId(1, 10));
         Memberships memberships = Memberships.formed(Membership
-                .configured(Levels.CURRENT, largest, Quorums.majority(Quorums.ACCEPTORS_MAX), NodeType.IDS_MAX)
+                .configured(Levels.OLDEST, largest, Quorums.majority(Quorums.ACCEPTORS_MAX), NodeType.IDS_MAX)
                 .formed(stores));
         assertThat(MembershipBytes.readMemberships(ByteBuffer.wrap(MembershipBytes.of(memberships))))
                 .isEqualTo(memberships);

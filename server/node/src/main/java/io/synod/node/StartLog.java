@@ -25,6 +25,7 @@ final class StartLog {
         log.info("{} of cluster '{}' is at UDP {}, incarnation {}, datagrams up to {} bytes", identity.nodeId(),
                 description.cluster().name(), endpoint.localAddress(), Long.toHexString(identity.incarnation()),
                 description.datagramBytesMax());
+        endpoint.watchPath(path -> log.info("Datagrams go through {}", path));
         int asked = description.udp().receiveBufferBytes();
         int granted = endpoint.receiveBufferBytesGranted();
         if (granted < asked) {

@@ -32,6 +32,8 @@ import java.util.function.ToDoubleFunction;
  * <tr><td>{@code paxos.transport.receive.buffer}</td><td>what the system grants for waiting datagrams, in bytes</td></tr>
  * <tr><td>{@code paxos.transport.floods}</td><td>floods of refused datagrams that began</td></tr>
  * <tr><td>{@code paxos.transport.lanes}</td><td>sources that have a socket of their own, in a flood; 0 else</td></tr>
+ * <tr><td>{@code paxos.transport.offload}</td><td>1 while many datagrams go in one system call; 0 else</td></tr>
+ * <tr><td>{@code paxos.link.bytes}</td><td>bytes of messages that links sent, by {@code sending}: first or repeat</td></tr>
  * <tr><td>{@code paxos.messages.dropped}</td><td>messages lost inside the node, by {@code where}</td></tr>
  * <tr><td>{@code paxos.cluster.acceptors}</td><td>how many acceptors the cluster has</td></tr>
  * <tr><td>{@code paxos.quorum.acceptors}</td><td>how many acceptors make a quorum, by {@code phase}</td></tr>
@@ -73,7 +75,12 @@ public final class NodeMetrics implements MeterBinder {
         FunctionCounter.builder("paxos.transport.floods", udp, UdpCounters::floods).register(registry);
         Gauge.builder("paxos.transport.lanes", endpoint, UdpEndpoint::sourceSockets).strongReference(true)
                 .register(registry);
+        Gauge.builder("paxos.transport.offload", endpoint, e -> e.offloads() ? 1 : 0).strongReference(true)
+                .register(registry);
         NodeCounters counters = node.counters();
+        counter(registry, "paxos.link.bytes", "sending", "first", counters, NodeCounters::linkBytes);
+        counter(registry, "paxos.link.bytes", "sending", "repeat", counters, NodeCounters::linkBytesRepeated);
+        counter(registry, "paxos.messages.dropped", "where", "link", counters, NodeCounters::linkGivenUp);
         counter(registry, "paxos.messages.dropped", "where", "local", counters, NodeCounters::localDropped);
         counter(registry, "paxos.messages.dropped", "where", "commit", counters, NodeCounters::waitingDropped);
         counter(registry, "paxos.messages.dropped", "where", "reassembly", counters,

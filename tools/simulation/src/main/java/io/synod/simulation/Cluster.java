@@ -432,6 +432,11 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         users.forEach(user -> user.submit(values));
     }
 
+    /** Has each user submit as many values of a length as it lacks to have so many open. */
+    void fillUp(int open, int valueBytes) {
+        users.forEach(user -> user.submit(Math.max(0, open - user.openCount()), () -> valueBytes));
+    }
+
     /** Cuts the link from one host to another. */
     void cut(Host from, Host to, long nanos) {
         network.cut(from.index(), to.index(), events.nowNanos() + nanos);

@@ -7,6 +7,7 @@ import io.synod.learner.LearnerRecovery;
 import io.synod.learner.LearnerSettings;
 import io.synod.proposer.ProposerSettings;
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.Levels;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.ProtocolLimits;
@@ -192,7 +193,8 @@ final class RoleFactory {
                 .withDatagramBytesMax(cluster.datagramBytesMax())
                 .withStored(cluster.storedInstancesMax(), STORED_BYTES_MAX)
                 .withCachedBytes(cluster.tight() ? 0 : CACHED_BYTES_MAX)
-                .withContinuation(continuation);
+                .withContinuation(continuation)
+                .withFormingLevel(continuation == null ? options.members().formingLevel() : Levels.OLDEST);
     }
 
     ProposerSettings proposer(int id) {

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Upgrade {
 
-    private static final Levels NEW_BUILD = new Levels(Levels.CURRENT, Levels.TRIAL);
+    private static final Levels OLD_BUILD = new Levels(Levels.OLDEST, Levels.OLDEST);
+    private static final Levels NEW_BUILD = Levels.OWN;
     private static final long STEP_NANOS_MAX = 1_000_000_000L;
     private static final double GOES_BACK = 0.1;
 
@@ -49,7 +50,7 @@ final class Upgrade {
 
     /** Returns what the build speaks that a host starts with. */
     Levels levelsOf(Host host) {
-        return installed.get(host.index()) ? NEW_BUILD : Levels.OWN;
+        return options.upgradeNanos() == 0 || installed.get(host.index()) ? NEW_BUILD : OLD_BUILD;
     }
 
     void start() {
@@ -107,6 +108,6 @@ final class Upgrade {
         }
         counts.upgrades += raising ? 0 : 1;
         raising = true;
-        members.raiseLevel(Levels.TRIAL);
+        members.raiseLevel(Levels.LINKS);
     }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Submits values through one client, and checks every outcome against the decided log. */
@@ -122,8 +123,13 @@ final class User {
         events.after(random.exponential(load.intervalNanosMean()), this::act);
     }
 
-    /** Submits some values now, if the client is up. */
+    /** Submits some values of any length now, if the client is up. */
     void submit(int count) {
+        submit(count, this::valueBytes);
+    }
+
+    /** The same with the given lengths, in bytes. */
+    void submit(int count, IntSupplier lengths) {
         Client target = client;
         if (target == null || count == 0) {
             return;
@@ -131,7 +137,7 @@ final class User {
         int lane = random.between(0, lanes - 1);
         List<Submission> submissions = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            submissions.add(submitted.submit(index, valueBytes(), events.nowNanos()));
+            submissions.add(submitted.submit(index, lengths.getAsInt(), events.nowNanos()));
         }
         // A task is dropped when its host goes down, so the client is still the same.
         host.execute((nowNanos, effects) -> submit(target, lane, submissions, nowNanos));

@@ -17,6 +17,7 @@ import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.Report;
 import io.synod.role.Effects;
+import io.synod.role.Links;
 import io.synod.role.Role;
 import io.synod.role.Sender;
 import io.synod.simulation.check.ClusterChecker;
@@ -51,6 +52,11 @@ final class WatchedRole implements Role {
     @Override
     public RoleType type() {
         return role.type();
+    }
+
+    @Override
+    public void useLinks(Links links) {
+        role.useLinks(links);
     }
 
     @Override

@@ -1,8 +1,12 @@
 package io.synod.simulation;
 
+import io.synod.link.Link;
+import io.synod.link.LinkPool;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
+import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.codec.DatagramReader;
 import io.synod.protocol.codec.Reassembler;
 import io.synod.protocol.codec.RejectReason;
@@ -14,6 +18,7 @@ import io.synod.protocol.seal.SenderKeys;
 import io.synod.simulation.check.RunFailure;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +38,13 @@ final class WireTap {
 
     private final DatagramReader reader;
     private final Reassembler fragments = new Reassembler(MESSAGES_MAX, MESSAGES_BYTES_MAX, Long.MAX_VALUE);
+    private final LinkPool pool =
+            new LinkPool(1, ProtocolLimits.DATAGRAM_BYTES_MAX, Long.MAX_VALUE / 2, new Uncounted());
+
+    /** By receiver: the far end of a link that loses nothing, so it has each message when its last fragment first leaves. */
+    private final Map<NodeId, Link> links = new LinkedHashMap<>();
+
+    private long incarnation;
     private final Listener listener;
     private final SenderKeys senderKeys;
     private final Map<Sealing, DatagramCipher> ciphers = new HashMap<>();
@@ -42,7 +54,7 @@ final class WireTap {
             long sequence) {}
 
     WireTap(long clusterId, Listener listener) {
-        this.reader = new DatagramReader(clusterId, DatagramReader.ANY_IDS, new Levels(Levels.CURRENT, Levels.TRIAL));
+        this.reader = new DatagramReader(clusterId, DatagramReader.ANY_IDS, Levels.OWN);
         this.senderKeys = new SenderKeys(clusterId);
         this.listener = listener;
     }
@@ -66,6 +78,36 @@ final class WireTap {
                 return;
             }
         }
+        if (!reader.linkFrames().fragments().isEmpty()) {
+            readLink(from, to);
+        }
+    }
+
+    private void readLink(NodeId from, NodeId to) {
+        if (reader.incarnation() != incarnation) {
+            incarnation = reader.incarnation();
+            links.values().forEach(Link::onRestart);
+            links.clear();
+        }
+        Link link = links.computeIfAbsent(to, _ -> new Link(pool, false));
+        for (int i = 0; i < reader.linkFrames().fragments().size(); i++) {
+            requireAccepted(link.onFragment(reader.linkFrames(), i, 0), from);
+        }
+        for (Bytes joined = link.poll(); joined != null; joined = link.poll()) {
+            requireAccepted(reader.readJoined(joined), from);
+            listener.sent(from, to, reader.messages().getFirst());
+        }
+    }
+
+    private static final class Uncounted implements LinkPool.Counters {
+        @Override
+        public void fragmentSent(int bytes, boolean repeat) {}
+
+        @Override
+        public void messagesGivenUp(int messages) {}
+
+        @Override
+        public void reassembliesDropped(int messages) {}
     }
 
     private @Nullable RejectReason open(NodeId to, KeyRing keys) {

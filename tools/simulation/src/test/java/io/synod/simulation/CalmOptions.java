@@ -71,6 +71,12 @@ final class CalmOptions {
                 MemberOptions.NONE);
     }
 
+    /** Returns options of a cluster on Ethernet that takes values of any length, and trims often. */
+    static Options ofEthernet(ClusterLayout layout, NetworkOptions network) {
+        return of(layout, false, network, ProtocolLimits.ETHERNET_DATAGRAM_BYTES, ProtocolLimits.VALUE_BYTES_MAX, 1,
+                1 << 20, 512, 1 << 20, 1, MemberOptions.NONE);
+    }
+
     private static Options of(ClusterLayout layout, boolean memory, NetworkOptions network, int datagramBytesMax,
             int valueBytesMax, long trimEvery, long snapshotInstances, int inFlightMax, int storedInstancesMax,
             int clients, MemberOptions members) {

@@ -61,7 +61,7 @@ class RoleFuzzTests {
     private static final Quorums QUORUMS = Quorums.majority(3);
     private static final List<StorageId> STORAGE_IDS =
             List.of(new StorageId(1, 5), new StorageId(1, 1), new StorageId(1, 2));
-    private static final LogId LOG = Membership.configured(Levels.CURRENT, LAYOUT, QUORUMS, 2)
+    private static final LogId LOG = Membership.configured(Levels.OLDEST, LAYOUT, QUORUMS, 2)
             .formed(STORAGE_IDS).logId();
 
     @ParameterizedTest

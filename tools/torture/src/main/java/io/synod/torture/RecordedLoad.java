@@ -5,8 +5,10 @@ import io.synod.client.Client;
 import io.synod.client.ClientOutput;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.RoleType;
+import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Message;
 import io.synod.role.Effects;
+import io.synod.role.Links;
 import io.synod.role.Output;
 import io.synod.role.Role;
 import io.synod.role.Sender;
@@ -90,6 +92,16 @@ final class RecordedLoad implements Role {
     @Override
     public RoleType type() {
         return client.type();
+    }
+
+    @Override
+    public void useLinks(Links links) {
+        client.useLinks(links);
+    }
+
+    @Override
+    public void onMemberships(Memberships memberships, long nowNanos, Effects effects) {
+        client.onMemberships(memberships, nowNanos, effects);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.synod.node.acceptor;
 import static io.synod.cluster.PaxosProperties.ACCEPTOR_CLIENTS_MAX;
 import static io.synod.cluster.PaxosProperties.ACCEPTOR_FREE_BYTES_MIN;
 import static io.synod.cluster.PaxosProperties.ACCEPTOR_STORAGE;
+import static io.synod.cluster.PaxosProperties.FORMING_LEVEL;
 import static io.synod.cluster.PaxosProperties.QUORUM_TRIM_MIN;
 import static io.synod.cluster.PaxosProperties.STORED_INSTANCES_MAX;
 
@@ -16,11 +17,13 @@ import io.synod.acceptor.storage.MemoryAcceptorStore;
 import io.synod.acceptor.storage.TimedAcceptorStore;
 import io.synod.cluster.ClusterTiming;
 import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.SpokenLevels;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.part.NodeIdentity;
 import io.synod.node.part.RolePart;
 import io.synod.node.status.RoleProbe;
+import io.synod.protocol.Levels;
 import io.synod.protocol.RoleType;
 import io.synod.runtime.EventLoop;
 import io.synod.runtime.OutputSink;
@@ -93,7 +96,16 @@ public final class AcceptorPart implements RolePart {
                 .withDatagramBytesMax(description.datagramBytesMax())
                 .withClientsMax(description.properties().get(ACCEPTOR_CLIENTS_MAX))
                 .withContinuation(description.continuation())
+                .withFormingLevel(formingLevel(description))
                 .withStored(description.storedInstancesMax(), description.storedBytesMax());
+    }
+
+    /** A log that continues another may still have clients of the former level, so only an upgrade raises it. */
+    private static int formingLevel(NodeDescription description) {
+        Integer configured = description.properties().find(FORMING_LEVEL);
+        Levels spoken = SpokenLevels.ofThisProcess();
+        return configured != null ? configured
+                : description.continuation() == null ? spoken.highest() : spoken.lowest();
     }
 
     public AcceptorStore store() {

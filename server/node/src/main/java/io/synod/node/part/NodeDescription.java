@@ -16,6 +16,7 @@ import static io.synod.cluster.PaxosProperties.LEADER_TIMEOUT;
 import static io.synod.cluster.PaxosProperties.LEARNER_DIRECTORY;
 import static io.synod.cluster.PaxosProperties.LEARNER_LEASE;
 import static io.synod.cluster.PaxosProperties.MEMORY_INSTANCES;
+import static io.synod.cluster.PaxosProperties.OFFLOAD;
 import static io.synod.cluster.PaxosProperties.PORT;
 import static io.synod.cluster.PaxosProperties.QUORUM_PHASE1;
 import static io.synod.cluster.PaxosProperties.QUORUM_PHASE2;
@@ -108,17 +109,18 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
         checkId(role, id, cluster.layout(), cluster.addresses());
         KeySource keys = KeySource.of(properties.find(KEY_FILE), properties.find(KEYS), role);
         InetSocketAddress bind = bind(role, id, cluster, properties, keys != null || properties.get(ALLOW_PLAINTEXT));
+        Integer configuredBytes = properties.find(DATAGRAM_BYTES_MAX);
+        int datagramBytesMax = configuredBytes == null ? DatagramSizes.of(bind.getAddress()) : configuredBytes;
         UdpSettings udp = UdpSettings.of(bind)
+                .withOffload(properties.get(OFFLOAD), datagramBytesMax)
                 .withReceiveBufferBytes(properties.get(RECEIVE_BUFFER).intValue())
                 .withSendBufferBytes(properties.get(SEND_BUFFER).intValue())
                 .withBatchDatagramsMax(properties.get(BATCH_DATAGRAMS_MAX));
         Integer trim = properties.find(QUORUM_TRIM);
-        Integer datagramBytesMax = properties.find(DATAGRAM_BYTES_MAX);
         NodeDescription description = new NodeDescription(properties, role, id, cluster,
                 cluster.quorums(properties.find(QUORUM_PHASE1), properties.find(QUORUM_PHASE2)),
                 cluster.trimQuorum(trim), cluster.trimMin(properties.find(QUORUM_TRIM_MIN), trim),
-                ClusterTiming.of(properties), ClusterFile.continuation(properties), udp,
-                datagramBytesMax == null ? DatagramSizes.of(bind.getAddress()) : datagramBytesMax, keys);
+                ClusterTiming.of(properties), ClusterFile.continuation(properties), udp, datagramBytesMax, keys);
         description.checkTogether();
         return description;
     }

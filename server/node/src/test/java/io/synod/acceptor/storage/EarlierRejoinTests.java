@@ -76,9 +76,9 @@ class EarlierRejoinTests {
         List<Member> one = List.of(Member.of(0).withStorageId(renewed));
         List<Member> others = List.of(Member.of(0));
         Memberships known = new Memberships(new LogId(77), LogId.UNKNOWN,
-                new Membership(number, Levels.CURRENT, false, Quorums.majority(1), 1, one, others, others),
+                new Membership(number, Levels.OLDEST, false, Quorums.majority(1), 1, one, others, others),
                 100L * (number - 1),
-                new Membership(number - 1, Levels.CURRENT, false, Quorums.majority(1), 1, one, others, others), 1);
+                new Membership(number - 1, Levels.OLDEST, false, Quorums.majority(1), 1, one, others, others), 1);
         StateRecords records = new StateRecords(new CommitTag(1, 2));
         records.add(StateRecords.RENEWED, StateRecords.storageId(renewed));
         records.add(StateRecords.LOG, StateRecords.number(77));

@@ -45,7 +45,7 @@ public final class Deliveries {
             writer.value(value);
         }
         writer.endValues();
-        LogEntry.Values block = (LogEntry.Values) new EntryReader(writer.take(), Levels.CURRENT).next();
+        LogEntry.Values block = (LogEntry.Values) new EntryReader(writer.take(), Levels.OLDEST).next();
         if (block == null) {
             throw new IllegalStateException("a block that was just written cannot be read");
         }

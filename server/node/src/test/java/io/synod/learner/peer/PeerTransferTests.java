@@ -142,8 +142,8 @@ class PeerTransferTests {
     private volatile @Nullable KeyRing serverKeys;
     private @Nullable KeyRing keys;
     private final PartialStore store = new PartialStore();
-    private volatile Memberships served = membership(1, Levels.CURRENT);
-    private Memberships known = membership(1, Levels.CURRENT);
+    private volatile Memberships served = membership(1, Levels.OLDEST);
+    private Memberships known = membership(1, Levels.OLDEST);
     private volatile PeerServer peerServer = peerServer(Checkpoints.NONE);
     private final List<String> asked = new ArrayList<>();
     private UnaryOperator<byte[]> damage = bytes -> bytes;
@@ -249,15 +249,15 @@ class PeerTransferTests {
     @Test
     void nothingIsTakenFromALearnerOfAnotherLevelOrANewerMembership() throws Exception {
         seal(KeyRing.of(KEY), KeyRing.of(KEY));
-        served = membership(1, Levels.TRIAL);
+        served = membership(1, Levels.LINKS);
         assertThatThrownBy(() -> take(FIRST)).isInstanceOf(PeerSource.RefusedException.class)
                 .hasMessage("it speaks protocol level 3, and this build speaks only 2");
         assertThatThrownBy(() -> source.snapshot(0)).isInstanceOf(PeerSource.RefusedException.class);
-        served = membership(2, Levels.CURRENT);
+        served = membership(2, Levels.OLDEST);
         requireNothingTaken("a newer membership");
         known = served;
         assertThat(take(LAST)).hasSize(1);
-        known = membership(3, Levels.CURRENT);
+        known = membership(3, Levels.OLDEST);
         assertThat(take(LAST)).hasSize(1);
         change = headers -> headers.set(PeerMembership.NUMBER, "1");
         requireNothingTaken("a number that was changed on its way");

@@ -4,11 +4,14 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
+import io.synod.protocol.entry.Envelopes;
+import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptedEntry;
 import io.synod.protocol.message.PromisePage;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -130,6 +133,14 @@ public final class AcceptorMirror {
             checkSent(entry.ballot(), entry.instance(), entry.value().checksum());
         }
         checkPageLacksNothing(promise);
+    }
+
+    /** Checks envelopes that leave against the batch, if that is still the one in the store. */
+    void checkEnvelopes(Accepted sent) {
+        AcceptedEntry entry = accepted.get(sent.instance());
+        checks.that(entry == null || !entry.ballot().equals(sent.ballot())
+                || Objects.equals(Envelopes.of(entry.value()), sent.value()), "S5",
+                "acceptor %d sends envelopes of another batch than it accepted in instance %d", id, sent.instance());
     }
 
     /** Checks an accept, or an entry of a promise, that leaves. */

@@ -332,7 +332,9 @@ public final class ClusterChecker {
                 voted(from.id(), mirror);
                 mirror.checkSent(accepted.ballot(), accepted.instance(), accepted.checksum());
                 log.decided().proposed(accepted.ballot(), accepted.instance(), accepted.checksum());
-                if (accepted.value() != null) {
+                if (accepted.value() != null && accepted.envelopes()) {
+                    mirror.checkEnvelopes(accepted);
+                } else if (accepted.value() != null) {
                     checks.that(
                             accepted.value().checksum() == accepted.checksum(),
                             "S5",

@@ -65,10 +65,10 @@ public final class ReferenceSessions {
         now = instance;
         keys.values().removeIf(used -> instance - used > limits.expiryInstances());
         sessions.values().removeIf(session -> instance - session.usedAt > limits.expiryInstances());
-        EntryReader reader = new EntryReader(batch, Levels.CURRENT);
+        EntryReader reader = new EntryReader(batch, Levels.OLDEST);
         for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
             switch (entry) {
-                case LogEntry.Trial _, LogEntry.Members _ -> {}
+                case LogEntry.LevelMark _, LogEntry.Members _ -> {}
                 case LogEntry.Genesis genesis -> {
                     if (instance == 1 && reader.ordinal() == 0) {
                         limits = genesis.limits();

@@ -1,5 +1,6 @@
 package io.synod.simulation.option;
 
+import io.synod.protocol.Levels;
 import io.synod.simulation.random.SeededRandom;
 
 /**
@@ -13,18 +14,22 @@ import io.synod.simulation.random.SeededRandom;
  *     learners or a backup have; 0 for never
  * @param upgradeNanos when nodes begin to be restarted with a build that speaks the next protocol level; 0 for never
  * @param mistakeShare how often, of 1, an operator makes a mistake
+ * @param formingLevel the protocol level that the first log is formed with
  */
 public record MemberOptions(int spares, int spareLearners, long changeNanosMean, int distance, long recoveryNanosMean,
-        long upgradeNanos, double mistakeShare) {
+        long upgradeNanos, double mistakeShare, int formingLevel) {
 
     public static final MemberOptions NONE = new MemberOptions(0, 0, 0, 1);
 
     private static final long SECOND = 1_000_000_000L;
     private static final int ACCEPTORS_MAX = 5;
 
+    /** So many of the clusters that are not upgraded stay at the oldest level. */
+    private static final double OLDEST_LEVEL_SHARE = 0.25;
+
     /** With changes of members alone. */
     public MemberOptions(int spares, int spareLearners, long changeNanosMean, int distance) {
-        this(spares, spareLearners, changeNanosMean, distance, 0, 0, 0);
+        this(spares, spareLearners, changeNanosMean, distance, 0, 0, 0, Levels.LINKS);
     }
 
     static MemberOptions draw(SeededRandom random, Mix mix, ClusterOptions cluster) {
@@ -39,7 +44,8 @@ public record MemberOptions(int spares, int spareLearners, long changeNanosMean,
                 cluster.inFlightMax() + random.pick(0, 1, 20),
                 recovers ? random.between(2 * SECOND, mix == Mix.RECOVERIES ? 10 * SECOND : 30 * SECOND) : 0,
                 upgrades ? random.between(SECOND, 15 * SECOND) : 0,
-                random.pick(0.0, 0.2, 0.5));
+                random.pick(0.0, 0.2, 0.5),
+                upgrades || random.fork("level").chance(OLDEST_LEVEL_SHARE) ? Levels.OLDEST : Levels.LINKS);
     }
 
     /** An operation is in every run of its own mix, and in a share of the runs of those mixes that have everything. */

@@ -14,6 +14,8 @@ import io.synod.simulation.random.SeededRandom;
  * @param replayNanosMax how much later at most
  * @param straggle how likely it is overtaken by those of the next few hundred milliseconds
  * @param corruption how likely some of its bytes change
+ * @param bytesPerSecond how fast the line to each host is, also after the heal; 0 for no bound
+ * @param queueBytes how much waits for that line; what does not fit is dropped
  */
 public record NetworkOptions(
         long latencyNanosMin,
@@ -23,11 +25,20 @@ public record NetworkOptions(
         double replay,
         long replayNanosMax,
         double straggle,
-        double corruption) {
+        double corruption,
+        long bytesPerSecond,
+        long queueBytes) {
+
+    /** Makes a network whose lines have no bound. */
+    public NetworkOptions(long latencyNanosMin, long latencyNanosMean, double loss, double duplication, double replay,
+            long replayNanosMax, double straggle, double corruption) {
+        this(latencyNanosMin, latencyNanosMean, loss, duplication, replay, replayNanosMax, straggle, corruption, 0, 0);
+    }
 
     static NetworkOptions draw(SeededRandom random, Mix mix, long simulatedNanos) {
         boolean duels = mix == Mix.DUELS || mix == Mix.LEFTOVERS || mix == Mix.REJOINS;
         boolean calm = mix == Mix.BROAD && random.chance(0.15);
+        SeededRandom line = random.fork("line");
         return new NetworkOptions(
                 random.logBetween(10_000, 500_000),
                 mix == Mix.LEFTOVERS ? random.logBetween(2_000_000, 20_000_000) : random.logBetween(20_000, 5_000_000),
@@ -36,6 +47,8 @@ public record NetworkOptions(
                 calm ? 0 : random.pick(0.0, 0.001, 0.01),
                 simulatedNanos,
                 duels ? 0.15 : calm ? 0 : random.pick(0.0, 0.01, 0.05),
-                calm ? 0 : random.pick(0.0, 0.001, 0.01));
+                calm ? 0 : random.pick(0.0, 0.001, 0.01),
+                line.chance(0.3) ? line.logBetween(10_000_000, 125_000_000) : 0,
+                line.logBetween(128 << 10, 1 << 20));
     }
 }

@@ -6,13 +6,17 @@ import java.util.function.Consumer;
 
 /**
  * A network that loses, doubles, delays, reorders, garbles and replays datagrams, and whose links can be cut or clogged
- * one way. Not thread-safe.
+ * one way. The line to each host may have a rate and a queue. Not thread-safe.
  */
 public final class VirtualNetwork {
 
     private static final long STRAGGLE_NANOS_MAX = 400_000_000L;
     private static final long REPLAY_NANOS_MIN = 1_000_000_000L;
     private static final int GARBLED_BYTES_MAX = 4;
+    private static final long SECOND = 1_000_000_000L;
+
+    /** Those of IPv4 and UDP. */
+    private static final int HEADER_BYTES = 28;
 
     private final EventQueue events;
     private final NetworkOptions options;
@@ -22,6 +26,10 @@ public final class VirtualNetwork {
     private final int hosts;
     private final long[] cutUntilNanos;
     private final long[] cloggedUntilNanos;
+
+    /** By host: when the line to it has passed on all that waits. */
+    private final long[] freeNanos;
+
     private boolean healed;
 
     /**
@@ -45,6 +53,7 @@ public final class VirtualNetwork {
         this.receiver = receiver;
         this.cutUntilNanos = new long[hosts * hosts];
         this.cloggedUntilNanos = new long[hosts * hosts];
+        this.freeNanos = new long[hosts];
     }
 
     /** Takes a datagram from a host. */
@@ -59,15 +68,20 @@ public final class VirtualNetwork {
             counts.lost++;
             return;
         }
+        long lineNanos = lineNanos(packet);
+        if (lineNanos < 0) {
+            counts.overflowed++;
+            return;
+        }
         Packet sent = packet;
         if (!healed && random.chance(options.corruption())) {
             counts.garbled++;
             sent = packet.garbled(garble(packet.bytes()));
         }
-        deliver(sent, link, latencyNanos());
+        deliver(sent, link, lineNanos + latencyNanos());
         if (random.chance(options.duplication())) {
             counts.doubled++;
-            deliver(sent.copy(), link, latencyNanos());
+            deliver(sent.copy(), link, lineNanos + latencyNanos());
         }
         if (random.chance(options.replay())) {
             counts.replayed++;
@@ -92,6 +106,20 @@ public final class VirtualNetwork {
         healed = true;
         java.util.Arrays.fill(cutUntilNanos, 0);
         java.util.Arrays.fill(cloggedUntilNanos, 0);
+    }
+
+    /** Returns how long a datagram waits for its line and takes on it; -1 if the queue has no room for it. */
+    private long lineNanos(Packet packet) {
+        if (options.bytesPerSecond() == 0) {
+            return 0;
+        }
+        long waitNanos = Math.max(0, freeNanos[packet.to()] - events.nowNanos());
+        if (waitNanos > options.queueBytes() * SECOND / options.bytesPerSecond()) {
+            return -1;
+        }
+        long nanos = waitNanos + (packet.bytes().length + HEADER_BYTES) * SECOND / options.bytesPerSecond();
+        freeNanos[packet.to()] = events.nowNanos() + nanos;
+        return nanos;
     }
 
     private long latencyNanos() {

@@ -1,0 +1,132 @@
+package io.synod.link;
+
+import io.synod.protocol.Mixing;
+import io.synod.protocol.codec.LinkFrames;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** What the links of one node share: the numbers of fragments, the bounds of memory, and counters. Not thread-safe. */
+public final class LinkPool {
+
+    /** Is told what the links do. */
+    public interface Counters {
+
+        /** A fragment of so many bytes leaves, for the first time or again. */
+        void fragmentSent(int bytes, boolean repeat);
+
+        /** Messages were not sent, or not completely, because too much waited or the peer was silent or restarted. */
+        void messagesGivenUp(int messages);
+
+        /** Messages of which fragments had come were dropped. */
+        void reassembliesDropped(int messages);
+    }
+
+    /** How many bytes may wait in all links to clients together. A batch counts for each, though they share its memory. */
+    private static final long CLIENT_QUEUES_BYTES_MAX = 128L << 20;
+
+    /** After so long without a fragment a sender has given up, and its incomplete messages are dropped. */
+    private static final long UNTOUCHED_NANOS_MAX = 10_000_000_000L;
+
+    /** The same where another sender needs the room. */
+    private static final long CROWDED_NANOS_MAX = 1_000_000_000L;
+
+    final int chunkBytes;
+    final Counters counters;
+
+    private final long heldBytesMax;
+    private final Set<LinkReceiver> holders = new LinkedHashSet<>();
+    private long heldBytes;
+    private long heldClientBytes;
+    private long queuedClientBytes;
+
+    /** Lies above every number that a link of this node has used. */
+    private long freeNumber;
+
+    /**
+     * Makes a pool.
+     *
+     * @param incarnation that of the node: its numbers differ from those of former ones, which peers may still acknowledge
+     * @param heldBytesMax how many bytes incomplete messages may take, and those that wait for an incomplete one
+     */
+    public LinkPool(long incarnation, int datagramBytesMax, long heldBytesMax, Counters counters) {
+        this.chunkBytes = LinkFrames.chunkBytes(datagramBytesMax);
+        this.heldBytesMax = heldBytesMax;
+        this.counters = counters;
+        this.freeNumber = (Mixing.mix(incarnation) >>> 3) + 1;
+    }
+
+    /** Returns where a new link begins, so that a peer which remembers a former link takes it for that one's continuation. */
+    long firstNumber() {
+        return freeNumber;
+    }
+
+    /** Returns whether another message for a client may be queued. */
+    boolean mayQueueForClient() {
+        return queuedClientBytes < CLIENT_QUEUES_BYTES_MAX;
+    }
+
+    void queued(boolean forClient, int fragments, long bytes) {
+        freeNumber += fragments;
+        queuedClientBytes += forClient ? bytes : 0;
+    }
+
+    void unqueued(boolean forClient, long bytes) {
+        queuedClientBytes -= forClient ? bytes : 0;
+    }
+
+    /**
+     * Sets room aside for a message. Clients have half of the room. Messages that wait for an earlier one get a quarter of
+     * what their kind of sender has, so that there is always room for those that they wait for.
+     *
+     * @param isNext whether no earlier message of its link is missing
+     * @return whether there was room
+     */
+    boolean hold(LinkReceiver receiver, long bytes, boolean isNext, long nowNanos) {
+        if (!hasRoom(receiver.isOfClient(), bytes, isNext)) {
+            expire(CROWDED_NANOS_MAX, nowNanos);
+            if (!hasRoom(receiver.isOfClient(), bytes, isNext)) {
+                return false;
+            }
+        }
+        holders.add(receiver);
+        heldBytes += bytes;
+        heldClientBytes += receiver.isOfClient() ? bytes : 0;
+        return true;
+    }
+
+    private boolean hasRoom(boolean ofClient, long bytes, boolean isNext) {
+        long room = isNext ? heldBytesMax : heldBytesMax / 4;
+        return heldBytes == 0 && isNext
+                || heldBytes + bytes <= room && (!ofClient || heldClientBytes + bytes <= room / 2);
+    }
+
+    void release(LinkReceiver receiver, long bytes) {
+        heldBytes -= bytes;
+        heldClientBytes -= receiver.isOfClient() ? bytes : 0;
+        if (!receiver.holdsAny()) {
+            holders.remove(receiver);
+        }
+    }
+
+    /** Drops the incomplete messages of senders that have been silent for long. */
+    public void expire(long nowNanos) {
+        expire(UNTOUCHED_NANOS_MAX, nowNanos);
+    }
+
+    private void expire(long untouchedNanosMax, long nowNanos) {
+        List<LinkReceiver> silent = new ArrayList<>(0);
+        for (LinkReceiver holder : holders) {
+            if (nowNanos - holder.touchedNanos() > untouchedNanosMax) {
+                silent.add(holder);
+            }
+        }
+        silent.forEach(LinkReceiver::dropHeld);
+    }
+
+    /** How many bytes are set aside for messages that are incomplete, or wait for an incomplete one. */
+    public long heldBytes() {
+        return heldBytes;
+    }
+}

@@ -1,0 +1,212 @@
+package io.synod.link;
+
+import io.synod.protocol.Bytes;
+import io.synod.protocol.codec.Acknowledgement;
+import io.synod.protocol.codec.LinkFragment;
+import io.synod.protocol.codec.LinkFrames;
+import io.synod.protocol.codec.RejectReason;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The receiving end of a link: joins fragments to messages, hands these out once and in order, and says what has arrived.
+ * It keeps nothing that the sender could not make up for: a new receiver begins at the oldest fragment that the sender
+ * still has, and passes over a message whose beginning it missed. Not thread-safe.
+ */
+final class LinkReceiver {
+
+    /** How long an acknowledgement waits for a datagram that goes to the peer anyway. */
+    static final long ACKNOWLEDGE_NANOS_MAX = 20_000_000;
+
+    /** What a held message costs beside its bytes. */
+    private static final int OVERHEAD_BYTES = 128;
+
+    /** A message that is incomplete, or waits for an earlier one. */
+    private static final class Held {
+        final long first;
+        final long end;
+        final int chunkBytes;
+        final byte[] bytes;
+        int missing;
+
+        Held(LinkFragment fragment) {
+            first = fragment.first();
+            chunkBytes = fragment.chunkBytes();
+            bytes = new byte[fragment.messageBytes()];
+            missing = LinkFragment.count(bytes.length, chunkBytes);
+            end = first + missing;
+        }
+    }
+
+    private final LinkPool pool;
+    private final boolean ofClient;
+    private final TreeMap<Long, Held> held = new TreeMap<>();
+    private final ArrayDeque<Bytes> ready = new ArrayDeque<>();
+
+    /** The message of the last fragment, which is mostly that of the next too. */
+    private @Nullable Held current;
+
+    /** The lowest number that is missing; 0 before the first fragment. */
+    private long next;
+
+    /** Which numbers have arrived, counted from {@link #next}. A new object takes its place when that moves. */
+    private BitSet later = new BitSet(0);
+
+    private int newestSending;
+    private boolean lossy;
+    private long touchedNanos;
+    private boolean owesAcknowledgement;
+    private long acknowledgeNanos;
+
+    LinkReceiver(LinkPool pool, boolean ofClient) {
+        this.pool = pool;
+        this.ofClient = ofClient;
+    }
+
+    /**
+     * Takes one of the fragments of a datagram.
+     *
+     * @return null if it is taken, now or before; otherwise why not, and the sender repeats it
+     */
+    @Nullable
+    RejectReason take(LinkFrames frames, int position, long nowNanos) {
+        LinkFragment fragment = frames.fragments().get(position);
+        touchedNanos = nowNanos;
+        if (fragment.oldest() > next) {
+            if (next == 0 || fragment.oldest() - next >= LinkFragment.SPAN_MAX) {
+                newestSending = fragment.sending() - 1;
+            }
+            moveTo(fragment.oldest());
+        }
+        boolean inOrder = fragment.number() == next && later.isEmpty();
+        if (fragment.number() >= next && !later.get((int) (fragment.number() - next))) {
+            RejectReason rejected = keep(frames, position, nowNanos);
+            if (rejected != null) {
+                return rejected;
+            }
+            if (inOrder) {
+                moveTo(next + 1);
+            } else {
+                later.set((int) (fragment.number() - next));
+                moveTo(next);
+            }
+        }
+        noteSending(fragment.sending());
+        owe(inOrder && !fragment.urgent() ? nowNanos + ACKNOWLEDGE_NANOS_MAX : nowNanos);
+        return null;
+    }
+
+    private void noteSending(int sending) {
+        int ahead = sending - newestSending;
+        lossy |= ahead != 1;
+        if (ahead > 0) {
+            newestSending = sending;
+        }
+    }
+
+    private void owe(long byNanos) {
+        acknowledgeNanos = owesAcknowledgement ? Math.min(acknowledgeNanos, byNanos) : byNanos;
+        owesAcknowledgement = true;
+    }
+
+    private @Nullable RejectReason keep(LinkFrames frames, int position, long nowNanos) {
+        LinkFragment fragment = frames.fragments().get(position);
+        if (fragment.number() == next && fragment.length() == fragment.messageBytes()) {
+            byte[] whole = new byte[fragment.length()];
+            frames.copy(position, whole);
+            ready.add(Bytes.wrap(whole));
+            return null;
+        }
+        Held message = current != null && current.first == fragment.first() ? current : held.get(fragment.first());
+        if (message == null) {
+            if (fragment.first() < next) {
+                // Its beginning is gone for good. The rest is acknowledged, so that later messages can follow.
+                return null;
+            }
+            if (!pool.hold(this, fragment.messageBytes() + (long) OVERHEAD_BYTES, fragment.first() == next, nowNanos)) {
+                return RejectReason.FRAGMENT_ROOM;
+            }
+            message = new Held(fragment);
+            held.put(message.first, message);
+        }
+        if (message.bytes.length != fragment.messageBytes() || message.chunkBytes != fragment.chunkBytes()) {
+            return RejectReason.FRAGMENT;
+        }
+        current = message;
+        frames.copy(position, message.bytes);
+        message.missing--;
+        return null;
+    }
+
+    /** Waits for nothing below a number any more, and hands out the messages that lie before the next gap. */
+    private void moveTo(long number) {
+        int step = (int) Math.min(number - next, LinkFragment.SPAN_MAX);
+        next = number;
+        if (!later.isEmpty()) {
+            int gap = later.nextClearBit(step);
+            next += gap - step;
+            later = gap == 0 ? later : later.get(gap, Math.max(gap, later.length()));
+        }
+        while (!held.isEmpty() && held.firstEntry().getValue().end <= next) {
+            Held message = release();
+            if (message.missing == 0) {
+                ready.add(Bytes.wrap(message.bytes));
+            } else {
+                pool.counters.reassembliesDropped(1);
+            }
+        }
+    }
+
+    private Held release() {
+        Held message = held.pollFirstEntry().getValue();
+        current = null;
+        pool.release(this, message.bytes.length + (long) OVERHEAD_BYTES);
+        return message;
+    }
+
+    /** Drops the messages that are incomplete or wait for an earlier one. */
+    void dropHeld() {
+        pool.counters.reassembliesDropped(held.size());
+        while (!held.isEmpty()) {
+            release();
+        }
+    }
+
+    /** Returns the next message, its type first; null if none is ready. */
+    @Nullable
+    Bytes poll() {
+        return ready.poll();
+    }
+
+    /** When an acknowledgement must leave; {@link Long#MAX_VALUE} if none is owed. */
+    long acknowledgeNanos() {
+        return owesAcknowledgement ? acknowledgeNanos : Long.MAX_VALUE;
+    }
+
+    /** Returns the acknowledgement that is owed, to be written at once; null if none is. */
+    @Nullable
+    Acknowledgement takeAcknowledgement(int bufferBytes) {
+        if (!owesAcknowledgement) {
+            return null;
+        }
+        Acknowledgement acknowledgement = new Acknowledgement(next, later, newestSending, lossy, bufferBytes);
+        owesAcknowledgement = false;
+        lossy = false;
+        return acknowledgement;
+    }
+
+    boolean holdsAny() {
+        return !held.isEmpty();
+    }
+
+    boolean isOfClient() {
+        return ofClient;
+    }
+
+    /** When the last fragment came. */
+    long touchedNanos() {
+        return touchedNanos;
+    }
+}

@@ -1,0 +1,290 @@
+package io.synod.link;
+
+import io.synod.protocol.codec.Acknowledgement;
+import io.synod.protocol.codec.EncodedMessage;
+import io.synod.protocol.codec.LinkFragment;
+import io.synod.protocol.message.Message;
+import io.synod.role.LinkState;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sending end of a link: sends fragments as {@link CongestionControl} allows, and repeats those that are lost. As in
+ * RFC 9002, section 6, a fragment is lost when a later sending has arrived and a little more than a round trip has passed.
+ * When nothing is answered, a single fragment is repeated as a probe. Not thread-safe.
+ */
+final class LinkSender {
+
+    private static final long FIRST_PROBE_NANOS = 50_000_000;
+
+    /** The waits between probes double from the third probe on, up to this, unless a round trip is longer. */
+    private static final long PROBE_NANOS_MAX = 200_000_000;
+
+    private static final int UNDOUBLED_PROBES = 2;
+    private static final int DOUBLINGS_MAX = 10;
+
+    /** After so long without progress all that waits is given up: roles know what is still needed, and send that again. */
+    private static final long GIVE_UP_NANOS = 2_000_000_000L;
+
+    /** For so long after a loss each burst asks for an acknowledgement, so that the loss of its end shows soon. */
+    private static final long LOSSY_NANOS = 5_000_000_000L;
+
+    /** A peer that has acknowledged nothing for this long, and for a few round trips, may be gone. */
+    private static final long STALLED_NANOS = 100_000_000;
+
+    /** A fragment that was sent, and whose number is not below the oldest. */
+    private static final class Sent {
+        final SendQueue.Queued of;
+        final long number;
+        int bytes;
+        int sending;
+        long sentNanos;
+        boolean inFlight;
+        boolean arrived;
+
+        Sent(SendQueue.Queued of, long number) {
+            this.of = of;
+            this.number = number;
+        }
+    }
+
+    private final LinkPool pool;
+    private final RoundTrip roundTrip;
+    private final CongestionControl control;
+    private final SendQueue queue;
+
+    /** The fragments from {@link #oldest} to before {@link #next}, by number. */
+    private final ArrayDeque<Sent> open = new ArrayDeque<>(4);
+
+    /** Those on their way, by their last sending, and those to be repeated. Arrived ones leave when they come first. */
+    private final ArrayDeque<Sent> flight = new ArrayDeque<>(4);
+
+    private final ArrayDeque<Sent> lost = new ArrayDeque<>(4);
+
+    private long oldest;
+    private long next;
+    private int sendings;
+    private int arrivedSending;
+    private long bytesInFlight;
+    private long bytesSinceUrgent;
+    private int probes;
+    private long sentNanos;
+
+    /** When a fragment last arrived for the first time, or the link ceased to be idle. */
+    private long progressNanos;
+
+    private long lossyUntilNanos = Long.MIN_VALUE;
+    private long deadlineNanos = Long.MAX_VALUE;
+
+    LinkSender(LinkPool pool, RoundTrip roundTrip, boolean forClient) {
+        this.pool = pool;
+        this.roundTrip = roundTrip;
+        this.control = new CongestionControl(roundTrip, pool.chunkBytes);
+        this.queue = new SendQueue(pool, forClient);
+        this.oldest = queue.end();
+        this.next = oldest;
+        // As the numbers do, the sendings continue above those of a former link to the same peer.
+        this.sendings = (int) oldest;
+        this.arrivedSending = sendings;
+    }
+
+    CongestionControl control() {
+        return control;
+    }
+
+    void add(MessageKey key, Message message, long nowNanos) {
+        if (queue.isEmpty()) {
+            progressNanos = nowNanos;
+        }
+        queue.add(key, message, nowNanos);
+    }
+
+    void onAcknowledgement(Acknowledgement answer, long nowNanos) {
+        if (answer.next() < oldest || answer.next() > next) {
+            return; // It is late, or meant for a former incarnation.
+        }
+        long bytesBefore = bytesInFlight;
+        int fragments = 0;
+        for (; oldest < answer.next(); oldest++) {
+            fragments += arrive(open.removeFirst());
+        }
+        queue.removeBelow(oldest);
+        if (!answer.later().isEmpty()) {
+            fragments += arriveLater(answer.later());
+        }
+        if (answer.sending() - arrivedSending > 0 && sendings - answer.sending() >= 0) {
+            arrivedSending = answer.sending();
+        }
+        if (answer.lossy()) {
+            lossyUntilNanos = nowNanos + LOSSY_NANOS;
+        }
+        if (fragments > 0) {
+            probes = 0;
+            progressNanos = nowNanos;
+            control.onAcknowledged(fragments, bytesBefore - bytesInFlight, answer.bufferBytes(), nowNanos);
+        }
+    }
+
+    private int arriveLater(BitSet later) {
+        int fragments = 0;
+        int end = later.length();
+        Iterator<Sent> each = open.iterator();
+        for (int i = 0; i < end && each.hasNext(); i++) {
+            Sent fragment = each.next();
+            fragments += later.get(i) ? arrive(fragment) : 0;
+        }
+        return fragments;
+    }
+
+    /** Returns 1 if the fragment was not known to have arrived, and otherwise 0. */
+    private int arrive(Sent fragment) {
+        int news = fragment.arrived ? 0 : 1;
+        fragment.arrived = true;
+        land(fragment);
+        return news;
+    }
+
+    private void land(Sent fragment) {
+        bytesInFlight -= fragment.inFlight ? fragment.bytes : 0;
+        fragment.inFlight = false;
+    }
+
+    /** The peer has dropped what was sent, because it had not admitted this node yet. */
+    void onDropped() {
+        for (Sent fragment = flight.poll(); fragment != null; fragment = flight.poll()) {
+            land(fragment);
+            lost.add(fragment);
+        }
+    }
+
+    /** Gives up all messages. The peer finds that out from the next fragment. */
+    void clear() {
+        queue.clear();
+        open.clear();
+        flight.clear();
+        lost.clear();
+        oldest = queue.end();
+        next = oldest;
+        bytesInFlight = 0;
+        probes = 0;
+        deadlineNanos = Long.MAX_VALUE;
+    }
+
+    /** Sends what is due and may leave now. */
+    void transmit(Link.Output out, long nowNanos) {
+        long giveUpNanos = progressNanos + GIVE_UP_NANOS + 8 * roundTrip.timeoutNanos();
+        if (!queue.isEmpty() && nowNanos >= giveUpNanos) {
+            clear();
+            control.restart();
+        }
+        long lossNanos = detectLoss(nowNanos);
+        long paceNanos = sendWithinWindow(out, nowNanos);
+        Sent first = first(flight);
+        if (first != null && nowNanos >= probeNanos(nowNanos)) {
+            probes++;
+            land(flight.removeFirst());
+            send(first, true, out, nowNanos);
+        }
+        deadlineNanos = queue.isEmpty() ? Long.MAX_VALUE
+                : Math.min(Math.min(giveUpNanos, first == null ? Long.MAX_VALUE : probeNanos(nowNanos)),
+                        Math.min(lossNanos, paceNanos));
+    }
+
+    /** Returns when the next fragment counts as lost if it has not arrived by then; {@link Long#MAX_VALUE} for none. */
+    private long detectLoss(long nowNanos) {
+        for (Sent first = first(flight); first != null && arrivedSending - first.sending > 0; first = first(flight)) {
+            long lossNanos = first.sentNanos + roundTrip.recentNanos() * 9 / 8;
+            if (nowNanos < lossNanos) {
+                return lossNanos;
+            }
+            land(flight.removeFirst());
+            lost.add(first);
+            control.onLost(first.sentNanos, nowNanos);
+        }
+        return Long.MAX_VALUE;
+    }
+
+    /** Returns when the pace lets more go, if that is what fragments wait for; otherwise {@link Long#MAX_VALUE}. */
+    private long sendWithinWindow(Link.Output out, long nowNanos) {
+        while (hasWaiting()) {
+            boolean windowIsFull = bytesInFlight >= control.windowBytes();
+            if (windowIsFull || !control.isPaceOpen(nowNanos)) {
+                control.onLimited(bytesInFlight, nowNanos);
+                return windowIsFull ? Long.MAX_VALUE : control.paceOpensNanos();
+            }
+            Sent fragment = lost.poll();
+            boolean repeat = fragment != null;
+            if (fragment == null) {
+                fragment = new Sent(queue.send(next), next);
+                open.add(fragment);
+                next++;
+            }
+            send(fragment, repeat, out, nowNanos);
+        }
+        return Long.MAX_VALUE;
+    }
+
+    private boolean hasWaiting() {
+        return first(lost) != null || next < queue.end() && next - oldest < LinkFragment.SPAN_MAX;
+    }
+
+    /** Returns the first of some fragments that has not arrived, and removes those before it. */
+    private static @Nullable Sent first(ArrayDeque<Sent> fragments) {
+        while (!fragments.isEmpty() && fragments.getFirst().arrived) {
+            fragments.removeFirst();
+        }
+        return fragments.peekFirst();
+    }
+
+    private void send(Sent fragment, boolean repeat, Link.Output out, long nowNanos) {
+        EncodedMessage message = fragment.of.message();
+        int index = (int) (fragment.number - fragment.of.first());
+        fragment.bytes = Math.min(pool.chunkBytes, message.length() - index * pool.chunkBytes);
+        fragment.sending = ++sendings;
+        fragment.sentNanos = nowNanos;
+        fragment.inFlight = true;
+        flight.add(fragment);
+        sentNanos = nowNanos;
+        bytesInFlight += fragment.bytes;
+        bytesSinceUrgent += fragment.bytes;
+        boolean urgent = repeat || isUrgent(nowNanos);
+        bytesSinceUrgent = urgent ? 0 : bytesSinceUrgent;
+        control.onSent(fragment.bytes);
+        pool.counters.fragmentSent(fragment.bytes, repeat);
+        out.fragment(new LinkFragment(fragment.number, oldest, fragment.sending, urgent, message.length(),
+                pool.chunkBytes, index), message);
+    }
+
+    /** Each acknowledgement of its own wakes this node, so one is asked for only where the window or a loss depends on it. */
+    private boolean isUrgent(long nowNanos) {
+        return bytesSinceUrgent >= control.windowBytes() / 4 || bytesInFlight >= control.windowBytes()
+                || next - oldest >= LinkFragment.SPAN_MAX / 2 || nowNanos <= lossyUntilNanos && !hasWaiting();
+    }
+
+    private long probeNanos(long nowNanos) {
+        long waitNanos = roundTrip.isMeasured() ? roundTrip.timeoutNanos() : FIRST_PROBE_NANOS;
+        if (probes == 0 && nowNanos > lossyUntilNanos) {
+            // The peer's timer may be late by as much again as a round trip varies.
+            waitNanos = 2 * waitNanos + LinkReceiver.ACKNOWLEDGE_NANOS_MAX;
+        }
+        long doubled = waitNanos << Math.clamp(probes - UNDOUBLED_PROBES + 1L, 0, DOUBLINGS_MAX);
+        return Math.max(sentNanos, progressNanos) + Math.max(waitNanos, Math.min(doubled, PROBE_NANOS_MAX));
+    }
+
+    /** When {@link #transmit} is due again, as its last call left it; {@link Long#MAX_VALUE} if nothing waits. */
+    long deadlineNanos() {
+        return deadlineNanos;
+    }
+
+    /** As {@link LinkState#carries}. */
+    boolean carries(long queuedNanos, long nowNanos) {
+        return queue.hasAnyOf(queuedNanos) && !isStalled(nowNanos);
+    }
+
+    /** Returns whether messages wait, and the peer has acknowledged nothing for some time. */
+    boolean isStalled(long nowNanos) {
+        return !queue.isEmpty() && nowNanos - progressNanos >= STALLED_NANOS + 4 * roundTrip.timeoutNanos();
+    }
+}

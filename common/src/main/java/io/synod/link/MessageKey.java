@@ -1,0 +1,58 @@
+package io.synod.link;
+
+import io.synod.protocol.Ballot;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.codec.MessageType;
+import io.synod.protocol.message.Accept;
+import io.synod.protocol.message.Accepted;
+import io.synod.protocol.message.Forward;
+import io.synod.protocol.message.Message;
+import io.synod.protocol.message.PromisePage;
+import io.synod.protocol.message.Submit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says which messages a link carries, and which of them are the same: a role's repeat of a message that is still on its
+ * way is left out. Two messages that are wrongly taken for the same cost no more than a loss.
+ *
+ * @param type the type of the message
+ * @param ballot its ballot, if it has one
+ * @param place its instance, or the client that submitted it
+ * @param detail what tells it from others of that place
+ */
+record MessageKey(MessageType type, Ballot ballot, long place, long detail) {
+
+    /** The first entry of a submit names its session and numbers, or its nonce, within so many bytes. */
+    private static final int NAMING_BYTES = 32;
+
+    /** Returns the key of a message that a link carries; null for any other, which never waits behind values. */
+    static @Nullable MessageKey of(Message message) {
+        return switch (message) {
+            case Accept it -> new MessageKey(MessageType.ACCEPT, it.ballot(), it.instance(), 0);
+            case Accepted it when it.value() != null ->
+                    new MessageKey(MessageType.ACCEPTED, it.ballot(), it.instance(), it.envelopes() ? 1 : 0);
+            case PromisePage it when !it.entries().isEmpty() ->
+                    new MessageKey(MessageType.PROMISE, it.ballot(), it.from(), it.through());
+            case Submit it -> new MessageKey(MessageType.SUBMIT, Ballot.NONE, 0, nameOf(it.entries()));
+            case Forward it -> new MessageKey(MessageType.FORWARD, Ballot.NONE, it.client(), nameOf(it.entries()));
+            default -> null;
+        };
+    }
+
+    private static long nameOf(Bytes entries) {
+        int crc = entries.slice(0, Math.min(NAMING_BYTES, entries.length())).hashCode();
+        return (long) entries.length() << Integer.SIZE | Integer.toUnsignedLong(crc);
+    }
+
+    /** Differs from what a record has in that it is the same in every process, and quick before it is compiled. */
+    @Override
+    public int hashCode() {
+        return Long.hashCode(place ^ detail);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof MessageKey that && place == that.place && detail == that.detail && type == that.type
+                && ballot.equals(that.ballot);
+    }
+}

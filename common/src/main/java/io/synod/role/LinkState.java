@@ -1,0 +1,48 @@
+package io.synod.role;
+
+/** How one of the {@link Links} stands. Times are those of the node, in nanoseconds. */
+public interface LinkState {
+
+    /** The state where there is no link: it carries nothing and bounds nothing. */
+    LinkState NONE = new LinkState() {
+        @Override
+        public long timeoutNanos() {
+            return 0;
+        }
+
+        @Override
+        public int batchBytes() {
+            return Integer.MAX_VALUE;
+        }
+
+        @Override
+        public long nanosFor(long bytes, long nowNanos) {
+            return 0;
+        }
+
+        @Override
+        public boolean carries(long sentNanos, long nowNanos) {
+            return false;
+        }
+
+        @Override
+        public boolean isReceiving(long nowNanos) {
+            return false;
+        }
+    };
+
+    /** How long a round trip takes at most, as far as it was measured; 0 before the first measurement. */
+    long timeoutNanos();
+
+    /** How many bytes the window lets go in a few milliseconds, which is how long a batch should be at most. */
+    int batchBytes();
+
+    /** Returns about how long so many bytes take to leave for the peer; 0 before a round trip was measured, or if the peer is silent. */
+    long nanosFor(long bytes, long nowNanos);
+
+    /** Returns whether a message that was sent at a time may still be on its way, and the peer has answered lately. */
+    boolean carries(long sentNanos, long nowNanos);
+
+    /** Returns whether a message from the peer is incomplete, and a fragment has come lately. */
+    boolean isReceiving(long nowNanos);
+}

@@ -1,0 +1,101 @@
+package io.synod.runtime;
+
+import io.synod.link.Link;
+import io.synod.link.LinkPool;
+import io.synod.protocol.Levels;
+import io.synod.protocol.NodeId;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.membership.Memberships;
+import io.synod.role.LinkState;
+import io.synod.role.Links;
+import java.util.ArrayDeque;
+import java.util.function.Consumer;
+
+/** The links of a node: makes one for each peer that needs it, and knows which have something to do. Not thread-safe. */
+final class PeerLinks implements Links {
+
+    private final PeerGuard peers;
+    private final LinkPool pool;
+
+    /** The peers whose links have something to send or to acknowledge, now or later. */
+    private final ArrayDeque<Peer> active = new ArrayDeque<>();
+
+    private boolean used;
+
+    PeerLinks(NodeSettings settings, PeerGuard peers, NodeCounters counters) {
+        this.peers = peers;
+        this.pool = new LinkPool(settings.incarnation(), settings.datagramBytesMax(),
+                settings.bounds().reassemblyBytesMax(), counters.ofLinks());
+    }
+
+    /** Follows the level of other memberships. Most messages do not name their log, so none is carried into another. */
+    void use(Memberships before, Memberships now) {
+        used = now.newest().level() >= Levels.LINKS;
+        if (!used || before.logId().isKnown() && !before.logId().equals(now.logId())) {
+            giveUp();
+        }
+    }
+
+    /** Gives up all messages that have not arrived. */
+    void giveUp() {
+        active.forEach(peer -> of(peer).giveUp());
+    }
+
+    /** Returns the link to a peer, and makes it if there is none. */
+    Link of(Peer peer) {
+        Link link = peer.link;
+        if (link == null) {
+            link = new Link(pool, peer.node.type() == NodeType.CLIENT);
+            peer.link = link;
+        }
+        return link;
+    }
+
+    /** Has the link to a peer served at the end of each round, until it has nothing to do. */
+    void activate(Peer peer) {
+        if (!peer.linkIsActive) {
+            peer.linkIsActive = true;
+            // Clients come first, since they wait for their outcomes.
+            if (peer.node.type() == NodeType.CLIENT) {
+                active.addFirst(peer);
+            } else {
+                active.addLast(peer);
+            }
+        }
+    }
+
+    /** Gives each peer whose link has something to do to an action. */
+    void forEachActive(Consumer<Peer> action) {
+        if (used) {
+            active.forEach(action);
+        }
+    }
+
+    /** Ends a round; returns when a link needs the next, or {@link Long#MAX_VALUE}. */
+    long endRound(long nowNanos) {
+        pool.expire(nowNanos);
+        long deadlineNanos = Long.MAX_VALUE;
+        for (int left = active.size(); left > 0; left--) {
+            Peer peer = active.removeFirst();
+            Link link = of(peer);
+            long dueNanos = used ? Math.min(link.transmitNanos(), link.acknowledgeNanos()) : Long.MAX_VALUE;
+            peer.linkIsActive = dueNanos != Long.MAX_VALUE;
+            if (peer.linkIsActive) {
+                active.addLast(peer);
+                deadlineNanos = Math.min(deadlineNanos, dueNanos);
+            }
+        }
+        return deadlineNanos;
+    }
+
+    @Override
+    public boolean areUsed() {
+        return used;
+    }
+
+    @Override
+    public LinkState to(NodeId node) {
+        Peer peer = used && !peers.isOwn(node) ? peers.find(node) : null;
+        return peer == null ? LinkState.NONE : of(peer);
+    }
+}
