@@ -92,6 +92,11 @@ record ServiceState(ServiceName name, @Nullable ServiceProcess process, ServiceR
         return view.at("/node/levels/highest").asInt(0);
     }
 
+    /** Returns the addresses of the clients that the process hears, and that do not speak its highest protocol level. */
+    List<String> olderClients() {
+        return view.at("/cluster/olderClients").valueStream().map(JsonNode::asString).toList();
+    }
+
     /** Returns the number of the newest membership that the process knows; 0 if it knows none. */
     int membership() {
         return view.at("/cluster/members/number").asInt(0);

@@ -21,7 +21,8 @@ import picocli.CommandLine.Spec;
 /** {@code synod upgrade}: raises the protocol level once every service can speak it. */
 @Command(name = "upgrade", description = {
         "The last step of an upgrade: has the cluster speak the newest protocol level that all its services know.",
-        "Until then one can go back to the version before. Services of that version, and its clients, are refused afterwards."
+        "Until then one can go back to the version before. Services of that version, and its clients, are refused afterwards.",
+        "So it names such clients, and changes nothing, while any is running."
 })
 public final class UpgradeCommand implements Callable<Integer> {
 
@@ -33,6 +34,9 @@ public final class UpgradeCommand implements Callable<Integer> {
     @Option(names = "--deadline", paramLabel = "TIME", converter = Durations.class,
             description = "how long to wait until it is done (default: 60s)")
     private Duration deadline = Duration.ofSeconds(60);
+
+    @Option(names = "--cut-off-clients", description = "go ahead though clients of the version before are running")
+    private boolean cutOffClients;
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
@@ -58,12 +62,26 @@ public final class UpgradeCommand implements Callable<Integer> {
                     + " must be of the new version first, which speaks protocol level " + highest);
         }
         if (highest > present) {
+            List<String> cutOff = olderClients(services, highest);
             members.change(Map.of("level", highest));
             progress.clear();
+            cutOff.forEach(client -> out.println("the client at " + client + " is cut off"));
         }
         out.println("all speak protocol level " + highest + (highest > present ? " now" : " already"));
         out.flush();
         return ExitStatus.OK.code();
+    }
+
+    /** Returns the addresses of the running clients that a level cuts off; refuses if the operator has not allowed that. */
+    private List<String> olderClients(List<ServiceState> services, int level) {
+        List<String> clients =
+                services.stream().flatMap(service -> service.olderClients().stream()).distinct().sorted().toList();
+        if (!clients.isEmpty() && !cutOffClients) {
+            throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: protocol level " + level
+                    + " would cut off the " + (clients.size() == 1 ? "client" : "clients") + " at UDP "
+                    + String.join(", ", clients) + "; upgrade the library there first, or add --cut-off-clients");
+        }
+        return clients;
     }
 
     private ClusterState read(ClusterFile file) {

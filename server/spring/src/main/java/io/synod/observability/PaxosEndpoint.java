@@ -39,9 +39,12 @@ public final class PaxosEndpoint {
     /** Who this node is; the incarnation in hexadecimal, and the protocol levels that it speaks. */
     public record NodeInfo(String role, int id, String name, String incarnation, Levels levels) {}
 
-    /** Who belongs to the cluster, as far as the node knows. */
+    /**
+     * Who belongs to the cluster, as far as the node knows, and at which protocol level they speak. {@code olderClients}
+     * are the addresses of running clients that do not speak the node's highest level.
+     */
     public record ClusterInfo(String name, int acceptors, int proposers, int learners, boolean replicas,
-            Quorums quorums, int trimQuorum, int trimMin, MembersInfo members) {}
+            Quorums quorums, int trimQuorum, int trimMin, MembersInfo members, int level, List<String> olderClients) {}
 
     /** The ids of the members; {@code number} counts the memberships of the log, and is 0 before one is known. */
     public record MembersInfo(int number, List<Integer> acceptors, List<Integer> proposers, List<Integer> learners) {}
@@ -52,7 +55,7 @@ public final class PaxosEndpoint {
     public record TransportInfo(@Nullable String address, int datagramBytesMax, int receiveBufferBytes,
             int sendBufferBytes, long received, long sent, @Nullable Long droppedBySystem, int lanes, long oversize,
             long sendDropped, long sendErrors, long unresolved, @Nullable String lastError,
-            Map<String, Long> rejected, KeyInfo keys) {}
+            Map<String, Long> rejected, KeyInfo keys, String path) {}
 
     /**
      * The ids of the keys that datagrams are sealed with: {@code sending} is 0 for plain text, {@code accepted} all that are
@@ -89,7 +92,7 @@ public final class PaxosEndpoint {
         if (current != null) {
             current.roles().forEach((role, view) -> roles.put(role.name().toLowerCase(Locale.ROOT), view));
         }
-        return new NodeDescriptor(nodeInfo(), clusterInfo(), loopInfo(current), transportInfo(),
+        return new NodeDescriptor(nodeInfo(), clusterInfo(current), loopInfo(current), transportInfo(),
                 peers.peers().stream().filter(peer -> !peer.node().equals(node.settings().nodeId())).map(this::peerInfo)
                         .toList(),
                 current == null ? null : TimeUnit.NANOSECONDS.toMillis(current.ageNanos()), roles);
@@ -100,12 +103,13 @@ public final class PaxosEndpoint {
                 Long.toHexString(node.settings().incarnation()), node.settings().levels());
     }
 
-    private ClusterInfo clusterInfo() {
+    private ClusterInfo clusterInfo(NodeViews.@Nullable Views current) {
         Membership now = node.memberships().newest();
         return new ClusterInfo(description.cluster().name(), now.acceptors().size(), now.proposers().size(),
                 now.learners().size(), now.replicas(), now.quorums(),
                 now.number() == 0 ? description.trimQuorum() : now.trimQuorum(), description.trimMin(),
-                new MembersInfo(now.number(), ids(now.acceptors()), ids(now.proposers()), ids(now.learners())));
+                new MembersInfo(now.number(), ids(now.acceptors()), ids(now.proposers()), ids(now.learners())),
+                now.level(), current == null ? List.of() : current.olderClients());
     }
 
     private static List<Integer> ids(List<Member> members) {
@@ -134,7 +138,7 @@ public final class PaxosEndpoint {
                 endpoint.sendBufferBytesGranted(), counters.received(), counters.sent(),
                 drops.isPresent() ? drops.getAsLong() : null, endpoint.sourceSockets(), counters.oversize(),
                 counters.sendDropped(), counters.sendErrors(), counters.unresolved(), endpoint.lastError(), rejected,
-                keyInfo());
+                keyInfo(), endpoint.path());
     }
 
     private KeyInfo keyInfo() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -12,8 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Builds of neighbouring protocol levels in one cluster (rules M17, M18): this one, which speaks level 2, and this one with a level more,
- * which has a further field, message and kind of entry.
+ * Builds of neighbouring protocol levels in one cluster (rules M17, M18): this one, and this one held to level 2 or to level 3.
  */
 @Tag(Tags.MEMBERS)
 class MixedLevelsIT {
@@ -53,6 +53,16 @@ class MixedLevelsIT {
         assertThat(cluster.exceptionsLogged()).isEmpty();
     }
 
+    /** Starts a client that stays, and returns when the cluster has heard it. */
+    private static Feed feedOneLine(ProcessCluster cluster, Synod build) {
+        long before = cluster.valuesDelivered("learner-0");
+        Feed feed = Feed.start(build, "--deadline", "60s");
+        feed.write(1);
+        Await.until("its line is delivered", Duration.ofSeconds(60),
+                () -> cluster.valuesDelivered("learner-0") > before);
+        return feed;
+    }
+
     private ProcessCluster up(Synod synod) {
         return ProcessCluster.up(new Synod(directory, synod.environment()), "--proposers", "2", "--learners", "2");
     }
@@ -72,8 +82,17 @@ class MixedLevelsIT {
             replaceEach(cluster, later);
             cluster.synod().run("stop", "client").requireOk();
             later.run("start", "client", "1").requireOk();
-            assertThat(later.run("upgrade").requireOk().out()).isEqualTo("all speak protocol level 3 now\n");
-            later.run("submit", "after").requireOk();
+            Feed ofOldLibrary = feedOneLine(cluster, cluster.synod());
+            Feed ofNewLibrary = feedOneLine(cluster, later);
+            Synod.Result refused = later.run("upgrade");
+            assertThat(refused.exit()).isEqualTo(3);
+            assertThat(refused.err()).contains("would cut off the client at UDP 127.0.0.1:", "--cut-off-clients");
+
+            assertThat(later.run("upgrade", "--cut-off-clients").requireOk().out())
+                    .matches("the client at 127.0.0.1:\\d+ is cut off\nall speak protocol level 3 now\n");
+            ofNewLibrary.write(CHUNK);
+            ofNewLibrary.end().requireOk();
+            ofOldLibrary.end();
             assertThat(later.run("upgrade").requireOk().out()).isEqualTo("all speak protocol level 3 already\n");
             requireRefused(cluster.synod(), "the cluster speaks protocol level 3, and this build speaks only 2");
         }

@@ -34,8 +34,10 @@ public final class NodeViews {
      * @param takenNanos when the views were taken, by {@link System#nanoTime}
      * @param roles each role's view, or the exception's text if taking that view failed
      * @param storageFailure why storage failed; null while it works
+     * @param olderClients the addresses of running clients that do not speak this build's highest protocol level
      */
-    public record Views(long takenNanos, Map<RoleType, Object> roles, @Nullable String storageFailure) {
+    public record Views(long takenNanos, Map<RoleType, Object> roles, @Nullable String storageFailure,
+            List<String> olderClients) {
 
         public long ageNanos() {
             return System.nanoTime() - takenNanos;
@@ -98,7 +100,7 @@ public final class NodeViews {
         }
         Throwable storage = node.storageFailure();
         return new Views(System.nanoTime(), Collections.unmodifiableMap(views),
-                storage == null ? null : storage.toString());
+                storage == null ? null : storage.toString(), node.olderClients(nowNanos));
     }
 
     /** Returns the newest view of one role; null when there is none. */
