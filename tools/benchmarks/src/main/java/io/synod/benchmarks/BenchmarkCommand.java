@@ -23,7 +23,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = "Runs a benchmark. Each turn goes to standard error, the result to standard output. "
                 + "Ctrl-C ends it with the result so far.",
         subcommands = {
-                CompareBenchmark.class, AlternateBenchmark.class, PeersBenchmark.class, LibraryBenchmark.class,
+                CompareBenchmark.class, AlternateBenchmark.class, PeersBenchmark.class, NetworksBenchmark.class,
+                ConnectionsBenchmark.class, LibraryBenchmark.class,
                 LimitsBenchmark.class, ProfileBenchmark.class, SealCostBenchmark.class, FloodCostBenchmark.class,
                 ScrapeCostBenchmark.class, SubscribersBenchmark.class, StalledSubscriberBenchmark.class,
                 RecoverBenchmark.class, StoreRecoveryBenchmark.class, SealsBenchmark.class

@@ -19,6 +19,8 @@ class BenchmarkCommandTests {
             compare . --points 100                    | no such point: 100
             peers --workload put-get --points 2000x64 | at most 1000 callers
             peers --against etcd                      | etcd has no client for the workload append
+            networks --on moon                        | moon
+            connections --seconds 0                   | --seconds
             library 0                                 | TURNS
             limits 1 --memory                         | write 'memory' after TURNS
             subscribers 1 xml 1                       | no such kind of subscriber: xml

@@ -22,6 +22,9 @@ public final class Results implements AutoCloseable {
         Figure run() throws IOException, InterruptedException;
     }
 
+    /** Below this a rate is shown with a decimal. */
+    private static final int SLOW_PER_SECOND = 20;
+
     private final String heading;
     private final String unit;
     private final List<String> columns;
@@ -114,7 +117,8 @@ public final class Results implements AutoCloseable {
         StringBuilder line = new StringBuilder("| " + row + " |");
         for (List<Figure> turns : cells) {
             double p50 = median(turns, Figure::p50Micros);
-            line.append(cell("%,.0f", median(turns, Figure::perSecond)));
+            double perSecond = median(turns, Figure::perSecond);
+            line.append(cell(perSecond < SLOW_PER_SECOND ? "%.1f" : "%,.0f", perSecond));
             line.append(cell("%,.0f", p50 == 0 ? Double.NaN : p50));
         }
         for (List<Figure> turns : cells.subList(1, cells.size())) {

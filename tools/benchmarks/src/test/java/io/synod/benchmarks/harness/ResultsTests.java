@@ -35,7 +35,7 @@ class ResultsTests {
                 "| load | ours, values/s | p50, µs | theirs, values/s | p50, µs | ours to theirs |",
                 "|---|---|---|---|---|---|",
                 "| 1x64 | 3,000 | 300 | 2,000 | 20 | 1.50 |",
-                "| untimed | 5 | | | | |");
+                "| untimed | 5.0 | | | | |");
     }
 
     @Test
