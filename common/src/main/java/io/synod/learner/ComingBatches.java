@@ -48,10 +48,12 @@ final class ComingBatches {
     long untilNanos(Links links, long sinceNanos, boolean wasAsked, long nowNanos) {
         long head = window.next();
         int from = wasAsked ? asked : acceptors.source();
+        if (!acceptors.speaks(from, nowNanos) || acceptors.trimPoint(from) >= head) {
+            return sinceNanos;
+        }
         LinkState link = links.to(layout.acceptor(from));
         // The usual source sends all batches in order: once a later one is here, what comes is not the missing one.
-        boolean expected = !window.hasBatch(head) && acceptors.speaks(from, nowNanos)
-                && (from != acceptors.source() || window.batchMax() < head);
+        boolean expected = !window.hasBatch(head) && (from != acceptors.source() || window.batchMax() < head);
         // An answer is bounded, and comes in one go: once it has begun and the link is idle, it is over.
         boolean answered = wasAsked && head > headWhenAsked && !link.isReceiving(nowNanos);
         if (!expected || answered) {

@@ -177,7 +177,7 @@ class PeerTransferTests {
         server.start();
         source = new PeerSource(URI.create("http://127.0.0.1:" + server.getAddress().getPort()), ServiceCalls.plain(),
                 new PeerSeals(() -> keys, CLUSTER, new SplittableRandom(3)),
-                new PeerMembership(() -> known, Levels.OWN));
+                new PeerMembership(() -> known, new Levels(Levels.OLDEST, Levels.OLDEST)));
     }
 
     @AfterEach
