@@ -49,7 +49,7 @@ final class ConnectionsBenchmark extends ClusterBenchmark {
     @Override
     protected void run(Testbed testbed) throws IOException, InterruptedException {
         BenchCluster cluster = up(testbed);
-        cluster.warm(Point.BUSY, Span.seconds(2 * seconds));
+        cluster.warm(Point.BUSY, Span.seconds(seconds).times(2));
         System.out.println(
                 "| bytes | connections | an acceptor's bytes for a value | to one connection |\n|---|---|---|---|");
         for (int length : lengths) {
