@@ -86,7 +86,8 @@ class MixedLevelsIT {
             Feed ofNewLibrary = feedOneLine(cluster, later);
             Synod.Result refused = later.run("upgrade");
             assertThat(refused.exit()).isEqualTo(3);
-            assertThat(refused.err()).contains("would cut off the client at UDP 127.0.0.1:", "--cut-off-clients");
+            assertThat(refused.err()).startsWith("synod: nothing was changed")
+                    .contains("would cut off the client at UDP 127.0.0.1:", "--cut-off-clients");
 
             assertThat(later.run("upgrade", "--cut-off-clients").requireOk().out())
                     .matches("the client at 127.0.0.1:\\d+ is cut off\nall speak protocol level 3 now\n");
