@@ -36,9 +36,10 @@
     <module>library/bom</module>
     <module>common</module>
     <module>library/client</module>
-    <module>library/spring-boot-starter</module>
     <module>server/storage</module>
     <module>server/node</module>
+    <module>library/embedded</module>
+    <module>library/spring-boot-starter</module>
     <module>server/spring</module>
     <module>acceptor-service</module>
     <module>proposer-service</module>
@@ -58,6 +59,8 @@
 
   <properties>
     <java.version>25</java.version>
+    <!-- Tests, and with them the pass of the linters, have this version also where a module is compiled for an older one. -->
+    <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <archunit.version>1.5.0</archunit.version>
@@ -105,6 +108,11 @@
       <dependency>
         <groupId>io.synod</groupId>
         <artifactId>synod-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.synod</groupId>
+        <artifactId>synod-embedded</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -31,6 +31,10 @@
       <artifactId>synod-learner-service</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-client-service</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>

@@ -15,6 +15,7 @@
   <description>A replicated key-value store as a Spring Boot application</description>
 
   <properties>
+    <maven.compiler.release>21</maven.compiler.release>
     <maven.install.skip>true</maven.install.skip>
   </properties>
 
@@ -22,6 +23,10 @@
     <dependency>
       <groupId>io.synod</groupId>
       <artifactId>synod-spring-boot-starter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-embedded</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -15,13 +15,14 @@
   <description>A replicated object in one file</description>
 
   <properties>
+    <maven.compiler.release>21</maven.compiler.release>
     <maven.install.skip>true</maven.install.skip>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.synod</groupId>
-      <artifactId>synod-client</artifactId>
+      <artifactId>synod-embedded</artifactId>
     </dependency>
     <dependency>
       <groupId>io.synod</groupId>
@@ -37,7 +38,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- Runs as: java -cp 'target/classes:target/lib/*' ledger.Ledger CLUSTER-FILE -->
+          <!-- Runs as: java -cp 'target/classes:target/lib/*' ledger.Ledger [CLUSTER-FILE] -->
           <execution>
             <id>lib</id>
             <phase>package</phase>

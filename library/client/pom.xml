@@ -14,6 +14,11 @@
   <name>Synod client</name>
   <description>The Java library of applications: append to the log, read it, and replicate state machines by it</description>
 
+  <properties>
+    <!-- Applications run this module, on Java 21 or later. -->
+    <maven.compiler.release>21</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.synod</groupId>

@@ -14,6 +14,11 @@
   <name>Synod Spring Boot starter</name>
   <description>A connection to the log as a Spring bean, with health, metrics, locks, a metadata store and channel adapters</description>
 
+  <properties>
+    <!-- Applications run this module, on Java 21 or later. -->
+    <maven.compiler.release>21</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.synod</groupId>
@@ -24,6 +29,11 @@
       <artifactId>spring-boot-starter</artifactId>
     </dependency>
     <!-- What follows is used where the application has it. -->
+    <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-embedded</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.springframework.integration</groupId>
       <artifactId>spring-integration-core</artifactId>

@@ -12,7 +12,12 @@
 
   <artifactId>synod-testing</artifactId>
   <name>Synod testing</name>
-  <description>For the tests of applications: their replicated objects in simulated clusters, and a cluster in containers</description>
+  <description>For the tests of applications: a cluster in the test's process or in containers, and replicated objects in simulated clusters</description>
+
+  <properties>
+    <!-- Applications run this module, on Java 21 or later. -->
+    <maven.compiler.release>21</maven.compiler.release>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -26,6 +31,36 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-embedded</artifactId>
+    </dependency>
+    <!-- What follows is used where the application's tests have it. -->
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-spring-boot-starter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-test</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

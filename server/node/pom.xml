@@ -14,10 +14,24 @@
   <name>Synod node</name>
   <description>A node with any set of roles and their stores, without Spring</description>
 
+  <properties>
+    <!-- Applications run this module, on Java 21 or later. -->
+    <maven.compiler.release>21</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.synod</groupId>
       <artifactId>synod-storage</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-jdk-platform-logging</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>

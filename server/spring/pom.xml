@@ -19,6 +19,12 @@
       <groupId>io.synod</groupId>
       <artifactId>synod-node</artifactId>
     </dependency>
+    <!-- Takes the node's lines to Logback. The JDK's own logging, which would do so too, is shut down while a service still stops. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-jdk-platform-logging</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.synod</groupId>
       <artifactId>synod-node</artifactId>

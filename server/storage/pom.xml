@@ -14,14 +14,15 @@
   <name>Synod storage</name>
   <description>What the durable stores of roles have in common, on RocksDB</description>
 
+  <properties>
+    <!-- Applications run this module, on Java 21 or later. -->
+    <maven.compiler.release>21</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.synod</groupId>
       <artifactId>synod-common</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
       <groupId>org.rocksdb</groupId>

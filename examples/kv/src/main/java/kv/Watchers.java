@@ -17,7 +17,7 @@ class Watchers implements AutoCloseable {
     SseEmitter add() {
         SseEmitter watcher = new SseEmitter(0L);
         watcher.onCompletion(() -> all.remove(watcher));
-        watcher.onError(_ -> all.remove(watcher));
+        watcher.onError(failure -> all.remove(watcher));
         all.add(watcher);
         return watcher;
     }
@@ -33,7 +33,7 @@ class Watchers implements AutoCloseable {
             watcher.send(SseEmitter.event().name(item == null ? "removed" : "put")
                     .data(item == null ? Map.of("key", key)
                             : Map.of("key", key, "value", item.value(), "version", item.version())));
-        } catch (IOException | IllegalStateException _) {
+        } catch (IOException | IllegalStateException ignored) {
             all.remove(watcher);
         }
     }

@@ -3,6 +3,7 @@ package ledger;
 import io.synod.Command;
 import io.synod.Query;
 import io.synod.Synod;
+import io.synod.embedded.EmbeddedSynod;
 import java.nio.file.Path;
 import java.util.TreeMap;
 
@@ -31,8 +32,10 @@ public final class Ledger {
         }
     }
 
+    /** Keeps the accounts in a node of its own, or in the cluster whose file is the argument. */
     public static void main(String[] arguments) {
-        try (var synod = Synod.connect(Path.of(arguments[0]));
+        try (var synod = arguments.length == 0 ? EmbeddedSynod.open(Path.of("ledger-data"))
+                : Synod.connect(Path.of(arguments[0]));
                 var accounts = synod.replicate("accounts", Accounts.class, new InMemoryAccounts())) {
             long sum = accounts.call().deposit("ann", 500); // decided, run at every copy, and the result comes back
             long now = accounts.read().balance("ann"); // sees every deposit before it, by whichever process

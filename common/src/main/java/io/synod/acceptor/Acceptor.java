@@ -158,7 +158,7 @@ public class Acceptor implements Role {
             }
             case ResendRequest request -> onResendRequest(from, request, effects);
             case RegisterLearner request -> onRegisterLearner(from, request, nowNanos, effects);
-            case DeregisterLearner _ -> registrations.deregister(from);
+            case DeregisterLearner unused -> registrations.deregister(from);
             case Report report -> {
                 trimming.onReport(from, report, nowNanos, effects);
                 noteTrimPoint();

@@ -44,7 +44,7 @@ public final class AcceptorProgress {
                         promised);
                 promised = ballot;
             }
-            case AcceptorWrite.BatchAccepted(long instance, Ballot ballot, var _) -> {
+            case AcceptorWrite.BatchAccepted(long instance, Ballot ballot, var unused) -> {
                 if (ballot.isBelow(promised) || instance <= trimPoint) {
                     Invariant.check(false, "S3",
                             "a store accepts instance %s at %s after promising %s and trimming to %s", instance, ballot,

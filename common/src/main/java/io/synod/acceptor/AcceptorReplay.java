@@ -32,8 +32,12 @@ public final class AcceptorReplay {
             }
             case AcceptorWrite.TrimAdvanced(long point) -> accepted.headMap(point, true).clear();
 
-            case AcceptorWrite.Promised _, AcceptorWrite.StorageNoted _, AcceptorWrite.LogFormed _ -> {}
-            case AcceptorWrite.ToldToRejoin _, AcceptorWrite.MembershipsKnown _, AcceptorWrite.WatermarkKnown _ -> {}
+            case AcceptorWrite.Promised unused -> {}
+            case AcceptorWrite.StorageNoted unused -> {}
+            case AcceptorWrite.LogFormed unused -> {}
+            case AcceptorWrite.ToldToRejoin unused -> {}
+            case AcceptorWrite.MembershipsKnown unused -> {}
+            case AcceptorWrite.WatermarkKnown unused -> {}
         }
     }
 

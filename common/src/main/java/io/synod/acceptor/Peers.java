@@ -78,9 +78,12 @@ final class Peers {
             case Heartbeat heartbeat -> isProposerOf(heartbeat.ballot(), from);
             case Form form -> isOtherAcceptor(from) && form.storageId().isKnown();
             case FormReply reply -> isOtherAcceptor(from) && reply.own().isKnown() && reply.noted().isKnown();
-            case RegisterLearner _ -> isLearner(from) || from.node().type() == NodeType.CLIENT;
-            case Report _, TrimRequest _ -> isLearner(from);
-            case DeregisterLearner _, ResendRequest _, ReadQuestion _ -> true;
+            case RegisterLearner unused -> isLearner(from) || from.node().type() == NodeType.CLIENT;
+            case Report unused -> isLearner(from);
+            case TrimRequest unused -> isLearner(from);
+            case DeregisterLearner unused -> true;
+            case ResendRequest unused -> true;
+            case ReadQuestion unused -> true;
         };
     }
 

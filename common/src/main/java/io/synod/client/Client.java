@@ -396,7 +396,9 @@ public final class Client implements Role {
             case LearnerNotice notice -> effects.output(notice);
             case ReadPoint point -> effects.output(point);
             // The learner inside a client stores nothing, takes nothing from other learners, and is asked for no trim.
-            case LearnerSnapshot _, LearnerRestored _, TrimOutcome _ -> {}
+            case LearnerSnapshot unused -> {}
+            case LearnerRestored unused -> {}
+            case TrimOutcome unused -> {}
         }
     }
 

@@ -98,7 +98,8 @@ final class Outcomes {
             case ClientOutput.Decided decided -> counters.decided(decided.count());
             case ClientOutput.Refused refused -> counters.refused(refused.count());
             case ClientOutput.Unknown unknown -> counters.unknown(unknown.count());
-            case ClientOutput.SessionOpened _, ClientOutput.SessionLost _ -> {}
+            case ClientOutput.SessionOpened unused -> {}
+            case ClientOutput.SessionLost unused -> {}
         }
         effects.output(outcome);
     }

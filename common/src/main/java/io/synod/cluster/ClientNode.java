@@ -7,13 +7,14 @@ import io.synod.runtime.MemoryStorage;
 import io.synod.runtime.Node;
 import io.synod.runtime.NodeSettings;
 import io.synod.runtime.OutputSink;
+import io.synod.runtime.Transport;
+import io.synod.udp.IpLiterals;
 import io.synod.udp.NameResolver;
 import io.synod.udp.PeerDirectory;
 import io.synod.udp.UdpEndpoint;
 import io.synod.udp.UdpSettings;
 import io.synod.udp.UdpTransport;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client node in this process: a socket at a port that the system chooses, a node, and its loop. Closing it says goodbye and closes
@@ -37,10 +39,12 @@ public final class ClientNode implements AutoCloseable {
     }
 
     private final List<OutputSink> sinks;
+    private final Node node;
     private final EventLoop loop;
     private final KeyFollower keys;
 
-    private ClientNode(List<OutputSink> sinks, EventLoop loop, KeyFollower keys) {
+    private ClientNode(List<OutputSink> sinks, Node node, EventLoop loop, KeyFollower keys) {
+        this.node = node;
         this.sinks = sinks;
         this.loop = loop;
         this.keys = keys;
@@ -66,26 +70,31 @@ public final class ClientNode implements AutoCloseable {
 
     /** Makes a node that does not run yet, so that the caller can build on its loop before the first output comes. */
     public static ClientNode of(ClusterFile cluster, Role role) {
-        SecureRandom secure = new SecureRandom();
-        long incarnation = secure.nextLong() | 1;
-        InetSocketAddress bind = new InetSocketAddress(InetAddress.ofLiteral(cluster.bindAddress()), 0);
-        UdpEndpoint endpoint =
-                new UdpEndpoint(UdpSettings.of(bind).withOffload(cluster.offloads(), cluster.datagramBytesMax()));
-        PeerDirectory peers = new PeerDirectory(
-                cluster.addresses().addresses(), NameResolver.system(), (peer, before) -> {});
-        UdpTransport transport = new UdpTransport(endpoint, peers);
-        KeySource keys = cluster.keys();
-        NodeSettings settings = NodeSettings.of(
-                NodeType.CLIENT,
-                0,
-                incarnation,
-                cluster.addresses().clusterId(),
-                cluster.addresses().layout(),
-                cluster.datagramBytesMax())
-                .withQuorums(cluster.quorums())
-                .withLevels(SpokenLevels.ofThisProcess())
-                .withKeys(keys == null ? null : keys.ring())
-                .withContinuation(cluster.continuation());
+        UdpSettings udp = UdpSettings.of(new InetSocketAddress(IpLiterals.parse(cluster.bindAddress()), 0))
+                .withOffload(cluster.offloads(), cluster.datagramBytesMax());
+        NodeSettings settings = settings(cluster.addresses(), cluster.datagramBytesMax())
+                .withQuorums(cluster.quorums()).withContinuation(cluster.continuation());
+        return of(settings, cluster.keys(), socket(udp, cluster.addresses()), role);
+    }
+
+    /** Returns the settings of a new incarnation of a client. */
+    public static NodeSettings settings(ClusterAddresses cluster, int datagramBytesMax) {
+        return NodeSettings.of(NodeType.CLIENT, 0, new SecureRandom().nextLong() | 1, cluster.clusterId(),
+                cluster.layout(), datagramBytesMax).withLevels(SpokenLevels.ofThisProcess());
+    }
+
+    /** Returns a socket for a client, which is not open yet. */
+    public static Transport socket(UdpSettings udp, ClusterAddresses cluster) {
+        return new UdpTransport(new UdpEndpoint(udp),
+                new PeerDirectory(cluster.addresses(), NameResolver.system(), (peer, before) -> {}));
+    }
+
+    /**
+     * Makes a node on any transport, which does not run yet.
+     *
+     * @param keys null for plain text
+     */
+    public static ClientNode of(NodeSettings settings, @Nullable KeySource keys, Transport transport, Role role) {
         MemoryStorage storage = new MemoryStorage();
         List<OutputSink> sinks = new CopyOnWriteArrayList<>();
         OutputSink outputs = output -> {
@@ -93,10 +102,11 @@ public final class ClientNode implements AutoCloseable {
                 sinks.get(i).accept(output);
             }
         };
-        Node node = new Node(settings, List.of(role), storage, outputs, transport, secure);
+        Node node = new Node(settings.withKeys(keys == null ? null : keys.ring()), List.of(role), storage, outputs,
+                transport, new SecureRandom());
         EventLoop loop = new EventLoop(node, transport);
         storage.attach(loop);
-        return new ClientNode(sinks, loop, new KeyFollower(keys, node, loop, new KeyFollower.Listener() {}));
+        return new ClientNode(sinks, node, loop, new KeyFollower(keys, node, loop, new KeyFollower.Listener() {}));
     }
 
     /** Gives the sink every output of the role from now on, on the loop's thread. */
@@ -114,6 +124,10 @@ public final class ClientNode implements AutoCloseable {
         keys.start();
     }
 
+    public Node node() {
+        return node;
+    }
+
     public EventLoop loop() {
         return loop;
     }
@@ -123,7 +137,9 @@ public final class ClientNode implements AutoCloseable {
         keys.close();
         loop.stop();
         try {
-            loop.awaitEnd(STOP_NANOS_MAX);
+            if (loop.awaitEnd(STOP_NANOS_MAX)) {
+                loop.awaitThreads();
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

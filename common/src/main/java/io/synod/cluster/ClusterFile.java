@@ -19,9 +19,9 @@ import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.membership.Continuation;
 import io.synod.udp.DatagramSizes;
+import io.synod.udp.IpLiterals;
 import io.synod.udp.PeerAddress;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -97,9 +97,20 @@ public final class ClusterFile {
      * @throws ConfigurationException in one line with the name of the file, if it cannot be read or does not describe a cluster
      */
     public static ClusterFile read(Path path) {
+        return read(path, Map.of());
+    }
+
+    /**
+     * As {@link #read(Path)}, with properties that win over the file's. A relative path in them is seen from the file.
+     *
+     * @throws ConfigurationException in one line with the name of the file, if the two do not describe a cluster
+     */
+    public static ClusterFile read(Path path, Map<String, String> overrides) {
         try {
             String text = TextFile.read(path, BYTES_MAX, TextFile.Remarks.OF_WHOLE_LINES);
-            return new ClusterFile(parse(path.toString(), text), path.toAbsolutePath().getParent());
+            List<Setting> settings = new ArrayList<>(parse(path.toString(), text));
+            overrides.forEach((name, value) -> settings.add(new Setting(name, value, settings.size() + 1)));
+            return new ClusterFile(settings, path.toAbsolutePath().getParent());
         } catch (NoSuchFileException e) {
             throw ConfigurationException.unreadable("the cluster file " + path,
                     "there is no such file; 'synod up' writes one");
@@ -271,7 +282,7 @@ public final class ClusterFile {
     private int valueBytesMax() {
         try {
             return (int) Math.max(values.get(VALUE_BYTES_MAX), ProtocolLimits.VALUE_BYTES_USUAL);
-        } catch (ConfigurationException _) {
+        } catch (ConfigurationException ignored) {
             return ProtocolLimits.VALUE_BYTES_MAX;
         }
     }
@@ -280,7 +291,7 @@ public final class ClusterFile {
     public int datagramBytesMax() {
         Integer set = values.find(DATAGRAM_BYTES_MAX);
         return set == null
-                ? DatagramSizes.of(InetAddress.ofLiteral(isLocal() ? "127.0.0.1" : anyAddress()))
+                ? DatagramSizes.of(IpLiterals.parse(isLocal() ? "127.0.0.1" : anyAddress()))
                 : set;
     }
 

@@ -3,9 +3,8 @@ package io.synod.cluster;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.runtime.EventLoop;
 import io.synod.runtime.Node;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import io.synod.runtime.PeriodicTask;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyFollower implements AutoCloseable {
 
-    private static final long LOOK_SECONDS = 1;
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
 
     /** Is told what is found, once each time that it changes; may leave it at that. */
     public interface Listener {
@@ -31,11 +30,7 @@ public final class KeyFollower implements AutoCloseable {
     private final Node node;
     private final EventLoop loop;
     private final Listener listener;
-    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "paxos-keys");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final PeriodicTask looks = new PeriodicTask("paxos-keys");
     private volatile @Nullable KeyRing ring;
     private volatile @Nullable String problem;
 
@@ -52,7 +47,7 @@ public final class KeyFollower implements AutoCloseable {
     public void start() {
         KeySource followed = source;
         if (followed != null && followed.file() != null) {
-            var _ = executor.scheduleWithFixedDelay(() -> look(followed), LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+            looks.start(() -> look(followed), BETWEEN_LOOKS, BETWEEN_LOOKS);
         }
     }
 
@@ -75,7 +70,7 @@ public final class KeyFollower implements AutoCloseable {
     private void look(KeySource followed) {
         try {
             KeyRing found = followed.readAgain();
-            if (!found.equals(ring) && loop.execute((_, _) -> node.useKeys(found))) {
+            if (!found.equals(ring) && loop.execute((now, effects) -> node.useKeys(found))) {
                 ring = found;
                 listener.changed(found);
             }
@@ -91,6 +86,6 @@ public final class KeyFollower implements AutoCloseable {
 
     @Override
     public void close() {
-        executor.shutdownNow();
+        looks.close();
     }
 }

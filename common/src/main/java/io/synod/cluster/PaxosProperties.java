@@ -134,7 +134,11 @@ public final class PaxosProperties {
     public static final Property<List<String>> CLIENT_SERVICES = declare(
             "paxos.learner.client-services", NETWORK_AND_SECURITY, new TextList(), "",
             "The `host:port` of client-services for values that are posted to the learner or its console. The first"
-                    + " reachable one is used.");
+                    + " reachable one is used. A replica takes values itself.");
+    public static final Property<Integer> CLIENT_HTTP_PORT = declare(
+            "paxos.client.http-port", NETWORK_AND_SECURITY, new Whole(1, 65_535), null,
+            "A second port at which a replica answers HTTP, for programs that expect a client-service there.");
+
     public static final Property<List<String>> LEARNER_PEERS = declare(
             "paxos.learner.peers", NETWORK_AND_SECURITY, new TextList(), "",
             "Where other learners serve HTTP, as `http://host:port` or `https://host:port`; by default 1,000 above"

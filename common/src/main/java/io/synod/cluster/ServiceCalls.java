@@ -165,6 +165,23 @@ public final class ServiceCalls {
         return made;
     }
 
+    /** Ends the calls of the {@link #client} and its threads. A later call makes another client. */
+    public void closeClient() {
+        HttpClient made;
+        synchronized (this) {
+            made = client;
+            client = null;
+        }
+        if (made != null) {
+            made.shutdownNow();
+            try {
+                made.awaitTermination(CONNECT_MAX);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
     /**
      * Adds token and trust to a connection that is not open yet.
      *

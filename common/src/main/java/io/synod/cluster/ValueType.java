@@ -110,7 +110,7 @@ public sealed interface ValueType<T> {
                     return Ranges.bytes(name, Math.multiplyExact(Long.parseLong(size.group(1)), 1L << 10 * unit), min,
                             max);
                 }
-            } catch (NumberFormatException | ArithmeticException _) {
+            } catch (NumberFormatException | ArithmeticException ignored) {
                 // A number that is too large for 64 bits is refused below.
             }
             throw new ConfigurationException(name, text, "must be a size, such as 1MB or 65536B");
@@ -134,7 +134,7 @@ public sealed interface ValueType<T> {
                         ? Duration.of(Long.parseLong(simple.group(1)),
                                 UNITS.getOrDefault(simple.group(2), ChronoUnit.MILLIS))
                         : Duration.parse(text.strip());
-            } catch (DateTimeException | NumberFormatException | ArithmeticException _) {
+            } catch (DateTimeException | NumberFormatException | ArithmeticException ignored) {
                 throw new ConfigurationException(name, text, "must be a time, such as 50ms or 3s");
             }
             if (zeroAllowed && time.isNegative()) {
@@ -149,7 +149,7 @@ public sealed interface ValueType<T> {
         String digits = text.replaceAll("\\s", "");
         try {
             return digits.matches("-?(0[xX]|#).*") ? Long.decode(digits) : new BigDecimal(digits).longValueExact();
-        } catch (NumberFormatException | ArithmeticException _) {
+        } catch (NumberFormatException | ArithmeticException ignored) {
             throw new ConfigurationException(name, text, "must be a whole number");
         }
     }

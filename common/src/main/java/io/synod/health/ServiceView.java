@@ -8,7 +8,7 @@ package io.synod.health;
 public interface ServiceView {
 
     /** The view of a service that gave none. */
-    ServiceView NONE = _ -> "";
+    ServiceView NONE = pointer -> "";
 
     /**
      * Returns a string, number or boolean as text; empty if the view has none at that place.
@@ -21,7 +21,7 @@ public interface ServiceView {
     default long number(String pointer, long otherwise) {
         try {
             return Long.parseLong(text(pointer));
-        } catch (NumberFormatException _) {
+        } catch (NumberFormatException ignored) {
             return otherwise;
         }
     }

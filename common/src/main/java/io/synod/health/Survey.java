@@ -96,7 +96,7 @@ public final class Survey<V> {
         try {
             return new Answer<>(body == null ? null : parser.apply(body), answer.problem(), answer.status(),
                     answer.ready(), answer.nanos());
-        } catch (RuntimeException _) {
+        } catch (RuntimeException ignored) {
             return new Answer<>(null, "answers with what is no JSON", answer.status(), answer.ready(), answer.nanos());
         }
     }
@@ -115,7 +115,7 @@ public final class Survey<V> {
                     (HttpURLConnection) URI.create(calls.scheme() + "://" + service + path).toURL().openConnection();
             try {
                 calls.prepare(connection);
-            } catch (IOException _) {
+            } catch (IOException ignored) {
                 return none("is not asked: " + tokenSetting + " cannot be read");
             }
             connection.setInstanceFollowRedirects(false);
@@ -132,9 +132,9 @@ public final class Survey<V> {
                 return body.length > bytesMax ? none("does not answer: it sends more than " + bytesMax + " bytes")
                         : new Answer<>(body, null, status, false, System.nanoTime());
             }
-        } catch (SocketTimeoutException _) {
+        } catch (SocketTimeoutException ignored) {
             return none(LATE);
-        } catch (ConnectException | NoRouteToHostException | UnknownHostException _) {
+        } catch (ConnectException | NoRouteToHostException | UnknownHostException ignored) {
             return none("does not run, or cannot be reached");
         } catch (IOException e) {
             return none("does not answer: " + e.getMessage());

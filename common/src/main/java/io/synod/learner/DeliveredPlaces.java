@@ -32,7 +32,7 @@ final class DeliveredPlaces {
 
     /** Begins after a position, and remembers nothing of what was delivered up to it. */
     void begin(long position) {
-        ring.replaceAll(_ -> List.of());
+        ring.replaceAll(former -> List.of());
         runs = 0;
         first = position + 1;
         last = position;

@@ -41,7 +41,7 @@ final class HashComparison {
 
     /** Forgets what other learners reported. */
     void forget() {
-        reported.replaceAll(_ -> List.of());
+        reported.replaceAll(former -> List.of());
         suspectSinceNanos = NEVER;
     }
 

@@ -435,7 +435,7 @@ public final class Learner implements Role {
                 }
             }
             case Report report -> onReport(from, report);
-            case Challenge _ -> {
+            case Challenge unused -> {
                 if (!settings.ownSessions() && !isStopped()) {
                     reports.answerProbe(from.node(), logId(), tellable(delivery.durable().through()), effects);
                 }

@@ -162,7 +162,8 @@ final class SessionTable {
         EntryReader reader = new EntryReader(batch, level, envelopes);
         for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
             switch (entry) {
-                case LogEntry.LevelMark _, LogEntry.Members _ -> {}
+                case LogEntry.LevelMark unused -> {}
+                case LogEntry.Members unused -> {}
                 case LogEntry.Genesis genesis -> genesis(genesis, reader.ordinal());
                 case LogEntry.OpenSession open -> open(open, new SessionId(instance, reader.ordinal()));
                 case LogEntry.RenewSession renew -> use(renew.session());

@@ -353,7 +353,7 @@ public class Proposer implements Role {
             if (change != null) {
                 change(change, settings.changes().rejoinDistance(), nowNanos);
             }
-        } catch (MembershipChange.RefusedException _) {
+        } catch (MembershipChange.RefusedException ignored) {
             // The next beacon asks again, and members() says what a change waits for.
         }
     }

@@ -149,7 +149,7 @@ final class Submissions {
 
     /** Drops what waits; the clients, who know what is undelivered, send it again. */
     void drop() {
-        queue.drain(0, (_, _) -> {});
+        queue.drain(0, (client, entry) -> {});
     }
 
     /** When {@link #forwardLeftover} is due at the latest. */

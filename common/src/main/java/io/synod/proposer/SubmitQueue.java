@@ -111,7 +111,13 @@ final class SubmitQueue {
         for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
             int end = reader.position();
             switch (entry) {
-                case LogEntry.Genesis _, LogEntry.LevelMark _, LogEntry.Members _ -> {
+                case LogEntry.Genesis unused -> {
+                    return Reason.MALFORMED;
+                }
+                case LogEntry.LevelMark unused -> {
+                    return Reason.MALFORMED;
+                }
+                case LogEntry.Members unused -> {
                     return Reason.MALFORMED;
                 }
                 case LogEntry.Values block -> {
@@ -126,7 +132,11 @@ final class SubmitQueue {
                         return refusal;
                     }
                 }
-                case LogEntry.OpenSession _, LogEntry.RenewSession _, LogEntry.CloseSession _ ->
+                case LogEntry.OpenSession unused ->
+                        judged.add(new Pending(client, entries.slice(start, end - start), null));
+                case LogEntry.RenewSession unused ->
+                        judged.add(new Pending(client, entries.slice(start, end - start), null));
+                case LogEntry.CloseSession unused ->
                         judged.add(new Pending(client, entries.slice(start, end - start), null));
             }
             start = end;

@@ -48,7 +48,7 @@ final class TakenNumbers {
     }
 
     void add(SessionId session, long first, long end) {
-        newer.computeIfAbsent(session, _ -> new NumberRanges()).add(first, end);
+        newer.computeIfAbsent(session, absent -> new NumberRanges()).add(first, end);
     }
 
     /** Returns the lowest number of {@code first} to before {@code end} that is not taken, or {@code end}. */

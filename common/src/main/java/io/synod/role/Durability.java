@@ -45,21 +45,46 @@ public enum Durability {
         return switch (message) {
             // These state what an acceptor promised, accepted, noted or dropped, or what a learner has stored. Receivers rely
             // on it for good, so it must survive a crash of the sender, even if this very message caused no write.
-            case PromisePage _, Accepted _, FormReply _, Trimmed _, TrimState _, Report _ -> AFTER_COMMIT;
+            case PromisePage unused -> AFTER_COMMIT;
+            case Accepted unused -> AFTER_COMMIT;
+            case FormReply unused -> AFTER_COMMIT;
+            case Trimmed unused -> AFTER_COMMIT;
+            case TrimState unused -> AFTER_COMMIT;
+            case Report unused -> AFTER_COMMIT;
             // Others rely on the storage id of a form, and a registration states what was delivered.
-            case Form _, RegisterLearner _ -> AFTER_COMMIT;
+            case Form unused -> AFTER_COMMIT;
+            case RegisterLearner unused -> AFTER_COMMIT;
             // Hints: nothing unsafe follows if the state they describe is lost. A beacon that names a ballot promised
             // only in memory may cost a proposer a round, never a decision.
-            case AcceptorBeacon _, Preempted _, AcceptRefused _, LearnerRegistered _, Heartbeat _, LeaderHint _ -> NOW;
+            case AcceptorBeacon unused -> NOW;
+            case Preempted unused -> NOW;
+            case AcceptRefused unused -> NOW;
+            case LearnerRegistered unused -> NOW;
+            case Heartbeat unused -> NOW;
+            case LeaderHint unused -> NOW;
             // The position of a value in a decided instance follows from the log, whoever states it.
-            case Locate _, Located _, LocateKey _, KeyLocated _ -> NOW;
+            case Locate unused -> NOW;
+            case Located unused -> NOW;
+            case LocateKey unused -> NOW;
+            case KeyLocated unused -> NOW;
             // These state nothing durable.
-            case Prepare _, Accept _, ResendRequest _, Repropose _, DeregisterLearner _, TrimRequest _ -> NOW;
-            case Submit _, SubmitRefused _, Forward _, ForwardRefused _, Challenge _, ChallengeResponse _ -> NOW;
+            case Prepare unused -> NOW;
+            case Accept unused -> NOW;
+            case ResendRequest unused -> NOW;
+            case Repropose unused -> NOW;
+            case DeregisterLearner unused -> NOW;
+            case TrimRequest unused -> NOW;
+            case Submit unused -> NOW;
+            case SubmitRefused unused -> NOW;
+            case Forward unused -> NOW;
+            case ForwardRefused unused -> NOW;
+            case Challenge unused -> NOW;
+            case ChallengeResponse unused -> NOW;
             // A read question asks for what was accepted and synced before: whatever anybody counted had been.
-            case ReadQuestion _, ReadAnswer _ -> NOW;
+            case ReadQuestion unused -> NOW;
+            case ReadAnswer unused -> NOW;
             // No role sends this.
-            case MembershipUpdate _ -> NOW;
+            case MembershipUpdate unused -> NOW;
         };
     }
 }

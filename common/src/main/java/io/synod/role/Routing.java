@@ -63,15 +63,39 @@ public enum Routing {
     /** Returns who may send a message, by its type. */
     public static Routing of(Message message) {
         return switch (message) {
-            case Prepare _, Accept _, Heartbeat _, SubmitRefused _, LeaderHint _ -> PROPOSER;
-            case Forward _, ForwardRefused _ -> PROPOSER;
-            case PromisePage _, Preempted _, AcceptRefused _, Accepted _, Trimmed _, AcceptorBeacon _ -> ACCEPTOR;
-            case LearnerRegistered _, TrimState _, Form _, FormReply _, ReadAnswer _ -> ACCEPTOR;
-            case ResendRequest _, RegisterLearner _, DeregisterLearner _, Repropose _, ReadQuestion _ -> ANY_LEARNER;
-            case Report _, TrimRequest _, Located _, KeyLocated _ -> CONFIGURED_LEARNER;
-            case Submit _, Locate _, LocateKey _ -> CLIENT;
-            case Challenge _, ChallengeResponse _ -> ANY_NODE;
-            case MembershipUpdate _ -> ANY_MEMBER;
+            case Prepare unused -> PROPOSER;
+            case Accept unused -> PROPOSER;
+            case Heartbeat unused -> PROPOSER;
+            case SubmitRefused unused -> PROPOSER;
+            case LeaderHint unused -> PROPOSER;
+            case Forward unused -> PROPOSER;
+            case ForwardRefused unused -> PROPOSER;
+            case PromisePage unused -> ACCEPTOR;
+            case Preempted unused -> ACCEPTOR;
+            case AcceptRefused unused -> ACCEPTOR;
+            case Accepted unused -> ACCEPTOR;
+            case Trimmed unused -> ACCEPTOR;
+            case AcceptorBeacon unused -> ACCEPTOR;
+            case LearnerRegistered unused -> ACCEPTOR;
+            case TrimState unused -> ACCEPTOR;
+            case Form unused -> ACCEPTOR;
+            case FormReply unused -> ACCEPTOR;
+            case ReadAnswer unused -> ACCEPTOR;
+            case ResendRequest unused -> ANY_LEARNER;
+            case RegisterLearner unused -> ANY_LEARNER;
+            case DeregisterLearner unused -> ANY_LEARNER;
+            case Repropose unused -> ANY_LEARNER;
+            case ReadQuestion unused -> ANY_LEARNER;
+            case Report unused -> CONFIGURED_LEARNER;
+            case TrimRequest unused -> CONFIGURED_LEARNER;
+            case Located unused -> CONFIGURED_LEARNER;
+            case KeyLocated unused -> CONFIGURED_LEARNER;
+            case Submit unused -> CLIENT;
+            case Locate unused -> CLIENT;
+            case LocateKey unused -> CLIENT;
+            case Challenge unused -> ANY_NODE;
+            case ChallengeResponse unused -> ANY_NODE;
+            case MembershipUpdate unused -> ANY_MEMBER;
         };
     }
 

@@ -4,8 +4,10 @@ import io.synod.role.Effects;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -66,6 +68,7 @@ public final class EventLoop implements Runnable, CommitReports {
     private volatile @Nullable Throwable failure;
     private final LoopOwnership ownership;
     private final SideTasks sideTasks;
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private volatile long lastRoundNanos;
     private final AtomicLong rounds = new AtomicLong();
     /** The time of the round; as the next, only for the thread that drives. */
@@ -94,6 +97,7 @@ public final class EventLoop implements Runnable, CommitReports {
         transport.open();
         Thread loopThread = new Thread(this, threadName);
         loopThread.setDaemon(true);
+        threads.add(loopThread);
         loopThread.start();
     }
 
@@ -209,7 +213,8 @@ public final class EventLoop implements Runnable, CommitReports {
     private void leave() {
         if (!hasSubstitute) {
             hasSubstitute = true;
-            Thread.ofPlatform().daemon().name(Thread.currentThread().getName() + "-2").start(() -> drive(false));
+            threads.add(Thread.ofPlatform().daemon().name(Thread.currentThread().getName() + "-2")
+                    .start(() -> drive(false)));
         }
         ownership.leave();
     }
@@ -424,19 +429,24 @@ public final class EventLoop implements Runnable, CommitReports {
 
     /** Has something done once the loop has ended, on its thread; or at once, on this one, if it has. It must not wait. */
     public void whenEnded(Runnable action) {
-        var _ = ended.thenRun(action);
+        var unused = ended.thenRun(action);
     }
 
     /** Waits until the loop has ended; returns false if it has not in time. */
     public boolean awaitEnd(long timeoutNanos) throws InterruptedException {
         try {
-            var _ = ended.get(timeoutNanos, TimeUnit.NANOSECONDS);
+            var unused = ended.get(timeoutNanos, TimeUnit.NANOSECONDS);
             return true;
         } catch (TimeoutException e) {
             return false;
         } catch (ExecutionException e) {
             throw new IllegalStateException(e); // it is only ever completed with a state
         }
+    }
+
+    /** {@linkplain Threads#awaitEnd Waits} for the threads that the loop has started, once it has ended. */
+    public void awaitThreads() {
+        threads.forEach(Threads::awaitEnd);
     }
 
     public State state() {

@@ -79,5 +79,6 @@ final class LoopOwnership {
     /** Nobody takes over any more. */
     void end() {
         ended = true;
+        LockSupport.unpark(substitute);
     }
 }

@@ -150,7 +150,7 @@ public final class CallBatcher<V> {
                 ask(own, turn);
             }
         } finally {
-            var _ = turn.completeOnTimeout(null, turnMillisMax, TimeUnit.MILLISECONDS).thenRun(() -> next(turn));
+            var unused = turn.completeOnTimeout(null, turnMillisMax, TimeUnit.MILLISECONDS).thenRun(() -> next(turn));
         }
     }
 
@@ -161,7 +161,7 @@ public final class CallBatcher<V> {
         } catch (RuntimeException e) {
             asking = CompletableFuture.failedFuture(e);
         }
-        var _ = asking.whenComplete((value, failure) -> {
+        var unused = asking.whenComplete((value, failure) -> {
             if (failure == null) {
                 own.complete(value);
             } else {

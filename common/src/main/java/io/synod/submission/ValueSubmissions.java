@@ -106,7 +106,7 @@ public final class ValueSubmissions implements OutputSink {
      * @param outcome told once what became of it, on the loop's thread, or on this one when the value is not taken; must not wait
      */
     public void submit(Bytes value, @Nullable Bytes key, Consumer<ValueOutcome> outcome) {
-        submit(List.of(value), key == null ? null : List.of(key), (_, _, known) -> outcome.accept(known));
+        submit(List.of(value), key == null ? null : List.of(key), (first, count, known) -> outcome.accept(known));
     }
 
     /**
@@ -129,7 +129,7 @@ public final class ValueSubmissions implements OutputSink {
         if (!followsLoop.get() && followsLoop.compareAndSet(false, true)) {
             target.whenEnded(() -> end(target));
         }
-        if (before == 0 && !target.execute((nowNanos, _) -> takeAll(nowNanos)) || hasEnded(target)) {
+        if (before == 0 && !target.execute((nowNanos, effects) -> takeAll(nowNanos)) || hasEnded(target)) {
             refuseAll(target);
         }
     }
@@ -223,7 +223,7 @@ public final class ValueSubmissions implements OutputSink {
         } else if (refusal == RefusalReason.TOO_LARGE && values.size() > 1) {
             for (int i = 0; i < values.size(); i++) {
                 int at = i;
-                takeAlone(List.of(values.get(i)), (_, _, outcome) -> outcomes.accept(at, 1, outcome), nowNanos);
+                takeAlone(List.of(values.get(i)), (first, count, outcome) -> outcomes.accept(at, 1, outcome), nowNanos);
             }
         } else {
             outcomes.accept(0, values.size(), new ValueOutcome.Refused(refusal));
@@ -285,7 +285,8 @@ public final class ValueSubmissions implements OutputSink {
                     complete(refused.firstSerial(), refused.count(), new ValueOutcome.Refused(refused.reason()));
             case ClientOutput.Unknown unknown -> complete(unknown.firstSerial(), unknown.count(),
                     new ValueOutcome.Unknown(unknown.session(), unknown.firstNumber()));
-            case ClientOutput.SessionOpened _, ClientOutput.SessionLost _ -> {}
+            case ClientOutput.SessionOpened unused -> {}
+            case ClientOutput.SessionLost unused -> {}
         }
     }
 

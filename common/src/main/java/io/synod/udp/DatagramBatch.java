@@ -176,7 +176,7 @@ public final class DatagramBatch {
     /** The address of the memory, for native calls. */
     long pointer() {
         if (pointer == 0) {
-            pointer = SocketCalls.addressOf(memory);
+            pointer = ForeignFunctions.addressOf(memory);
         }
         return pointer;
     }

@@ -28,7 +28,7 @@ final class NativeAddress {
     private static final int CACHED = 64;
 
     private final ByteBuffer memory = SocketCalls.allocate(BYTES_MAX);
-    private final long pointer = SocketCalls.addressOf(memory);
+    private final long pointer = ForeignFunctions.addressOf(memory);
 
     /** Addresses of IPv4 that were read, by a hash of their first eight bytes, which hold all of them. */
     private final long[] cachedBytes = new long[CACHED];

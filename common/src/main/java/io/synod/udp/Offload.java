@@ -1,5 +1,6 @@
 package io.synod.udp;
 
+import io.synod.runtime.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -23,6 +24,7 @@ final class Offload {
     private static final int EXCEPTED_MAX = 64;
 
     private final InetSocketAddress local;
+    private final Thread linking = Thread.ofPlatform().daemon().name("paxos-offload").unstarted(this::link);
 
     /** The destinations whose route has refused a run, such as one with a smaller MTU. */
     private final Set<SocketAddress> excepted = new HashSet<>();
@@ -30,7 +32,7 @@ final class Offload {
     private volatile String path = LINKING;
     private volatile boolean linked;
     private volatile @Nullable OffloadSocket socket;
-    private Consumer<String> listener = _ -> {};
+    private Consumer<String> listener = chosen -> {};
     private boolean segments;
     private boolean closed;
 
@@ -39,7 +41,7 @@ final class Offload {
         this.local = local;
         String obstacle = wanted ? obstacle() : "offload is turned off, or datagrams are too large to gain from it";
         if (obstacle == null) {
-            Thread.ofPlatform().daemon().name("paxos-offload").start(this::link);
+            linking.start();
         } else {
             path = "NIO (" + obstacle + ")";
         }
@@ -51,9 +53,7 @@ final class Offload {
                 || !("amd64".equals(processor) || "aarch64".equals(processor))) {
             return "offload needs Linux on amd64 or aarch64";
         }
-        // Without the option the first call would print a warning into the application's output.
-        return Offload.class.getModule().isNativeAccessEnabled() ? null
-                : "offload needs the Java option --enable-native-access";
+        return ForeignFunctions.obstacle();
     }
 
     private void link() {
@@ -135,11 +135,14 @@ final class Offload {
         }
     }
 
-    synchronized void close() {
-        closed = true;
-        OffloadSocket open = socket;
-        if (open != null) {
-            open.close();
+    void close() {
+        synchronized (this) {
+            closed = true;
+            OffloadSocket open = socket;
+            if (open != null) {
+                open.close();
+            }
         }
+        Threads.awaitEnd(linking);
     }
 }

@@ -60,7 +60,7 @@ final class OffloadSocket {
     private final SocketCalls calls = new SocketCalls();
     private final NativeAddress name = new NativeAddress();
     private final ByteBuffer header = SocketCalls.allocate(END);
-    private final long headerPointer = SocketCalls.addressOf(header);
+    private final long headerPointer = ForeignFunctions.addressOf(header);
     private final boolean inet6;
     private final int descriptor;
     private boolean closed;

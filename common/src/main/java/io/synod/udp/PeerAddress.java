@@ -1,6 +1,5 @@
 package io.synod.udp;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +33,7 @@ public record PeerAddress(String host, int port) {
         }
         try {
             return new PeerAddress(host, Integer.parseInt(text.substring(colon + 1)));
-        } catch (IllegalArgumentException _) {
+        } catch (IllegalArgumentException ignored) {
             throw new IllegalArgumentException("'" + text + "' is not host:port");
         }
     }
@@ -47,8 +46,8 @@ public record PeerAddress(String host, int port) {
             return null;
         }
         try {
-            return new InetSocketAddress(InetAddress.ofLiteral(host), port);
-        } catch (IllegalArgumentException _) {
+            return new InetSocketAddress(IpLiterals.parse(host), port);
+        } catch (IllegalArgumentException ignored) {
             return null;
         }
     }

@@ -4,15 +4,14 @@ import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.membership.Member;
 import io.synod.protocol.membership.Membership;
+import io.synod.runtime.PeriodicTask;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -75,8 +74,8 @@ public final class PeerDirectory implements AutoCloseable {
     private final Map<NodeId, Entry> entries = new ConcurrentHashMap<>();
     private final NameResolver resolver;
     private final BiConsumer<Peer, @Nullable InetSocketAddress> onMove;
-    private volatile Silence silence = _ -> Long.MAX_VALUE;
-    private @Nullable ScheduledExecutorService thread;
+    private volatile Silence silence = peer -> Long.MAX_VALUE;
+    private @Nullable PeriodicTask thread;
     private boolean started;
     /** Belongs to the directory's thread. */
     private long lookups;
@@ -108,7 +107,7 @@ public final class PeerDirectory implements AutoCloseable {
             if (!member.address().isEmpty()) {
                 try {
                     put(nodeOf.apply(member.id()), PeerAddress.parse(member.address()));
-                } catch (IllegalArgumentException _) {
+                } catch (IllegalArgumentException ignored) {
                     // Whatever another node told: the member stays where it was.
                 }
             }
@@ -149,9 +148,8 @@ public final class PeerDirectory implements AutoCloseable {
         if (!started || thread != null || entries.values().stream().allMatch(e -> e.literal)) {
             return;
         }
-        thread = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("paxos-resolver").factory());
-        var _ = thread.scheduleWithFixedDelay(this::resolve, 0, RESOLVE_INTERVAL_NANOS, TimeUnit.NANOSECONDS);
+        thread = new PeriodicTask("paxos-resolver");
+        thread.start(this::resolve, Duration.ZERO, Duration.ofNanos(RESOLVE_INTERVAL_NANOS));
     }
 
     /** Looks up the names that need it; on the directory's thread. */
@@ -212,7 +210,7 @@ public final class PeerDirectory implements AutoCloseable {
     public synchronized void close() {
         started = false;
         if (thread != null) {
-            thread.shutdownNow();
+            thread.close();
             thread = null;
         }
     }

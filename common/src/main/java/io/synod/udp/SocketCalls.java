@@ -1,11 +1,7 @@
 package io.synod.udp;
 
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodType;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
@@ -13,38 +9,30 @@ import java.nio.ByteOrder;
  * The calls of Linux's C library that NIO lacks, by the foreign function API. Addresses are those of direct buffers.
  * Loading this class takes a tenth of a second or more. An object is for one thread at a time.
  */
-@SuppressWarnings("restricted") // Offload makes sure that native access is enabled
 final class SocketCalls {
 
     private static final MethodHandle SENDMSG =
-            link("sendmsg", ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
+            link("sendmsg", long.class, int.class, long.class, int.class);
     private static final MethodHandle RECVMSG =
-            link("recvmsg", ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
-    private static final MethodHandle GETSOCKNAME = link("getsockname", ValueLayout.JAVA_INT, ValueLayout.JAVA_INT,
-            ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG);
-    private static final MethodHandle SETSOCKOPT = link("setsockopt", ValueLayout.JAVA_INT, ValueLayout.JAVA_INT,
-            ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
+            link("recvmsg", long.class, int.class, long.class, int.class);
+    private static final MethodHandle GETSOCKNAME = link("getsockname", int.class, int.class,
+            long.class, long.class);
+    private static final MethodHandle SETSOCKOPT = link("setsockopt", int.class, int.class,
+            int.class, int.class, long.class, int.class);
 
     /** On Linux the captured state is {@code errno} alone. */
-    private final ByteBuffer errno = allocate((int) Linker.Option.captureStateLayout().byteSize());
+    private final ByteBuffer errno = allocate(Integer.BYTES);
 
-    private final MemorySegment state = MemorySegment.ofBuffer(errno);
+    private final Object state = ForeignFunctions.segmentOf(errno);
 
-    private static MethodHandle link(String name, MemoryLayout result, MemoryLayout... arguments) {
-        Linker linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name),
-                FunctionDescriptor.of(result, arguments), Linker.Option.captureCallState("errno"));
+    private static MethodHandle link(String name, Class<?> result, Class<?>... arguments) {
+        return ForeignFunctions.link(name, MethodType.methodType(result, arguments));
     }
 
     /** Returns memory outside the heap, aligned for any struct and in the processor's byte order. */
     static ByteBuffer allocate(int bytes) {
         return ByteBuffer.allocateDirect(bytes + 2 * Long.BYTES).alignedSlice(Long.BYTES)
                 .order(ByteOrder.nativeOrder());
-    }
-
-    /** Returns the address of the first byte of a direct buffer, which holds while the buffer is reachable. */
-    static long addressOf(ByteBuffer direct) {
-        return MemorySegment.ofBuffer(direct.duplicate().clear()).address();
     }
 
     /** Why the last call failed. */

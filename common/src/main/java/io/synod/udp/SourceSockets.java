@@ -186,7 +186,7 @@ final class SourceSockets {
 
     /** A registered channel takes datagrams until the next selection of its selector, which closes it for good. */
     private void releaseClosed() throws IOException {
-        selector.selectNow(_ -> {});
+        selector.selectNow(ready -> {});
     }
 
     /** Receives from the socket of a key that the selector found ready. */

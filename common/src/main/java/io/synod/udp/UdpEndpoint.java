@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UdpEndpoint implements AutoCloseable {
 
-    private static final Consumer<SelectionKey> NO_ACTION = _ -> {};
+    private static final Consumer<SelectionKey> NO_ACTION = ready -> {};
 
     /** What an open endpoint holds. */
     private record Socket(DatagramChannel channel, Selector selector, SelectionKey key, InetSocketAddress local,

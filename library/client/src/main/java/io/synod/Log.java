@@ -111,7 +111,7 @@ public final class Log<T> {
         appender.submitAll();
         try {
             return read(Position.after(readPoints.askShared().join()));
-        } catch (CompletionException _) {
+        } catch (CompletionException ignored) {
             return new LogReader<>(LogFeed.at(learners, null, "latest"), codec);
         }
     }

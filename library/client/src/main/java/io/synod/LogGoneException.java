@@ -5,7 +5,8 @@ public final class LogGoneException extends SynodException {
 
     private static final long serialVersionUID = 1L;
 
-    LogGoneException(String message) {
+    /** @param message one line for people */
+    public LogGoneException(String message) {
         super(message);
     }
 }

@@ -30,7 +30,8 @@ public final class RefusedException extends SynodException {
 
     private final Reason reason;
 
-    RefusedException(Reason reason, String message) {
+    /** @param message one line for people */
+    public RefusedException(Reason reason, String message) {
         super(message);
         this.reason = reason;
     }

@@ -86,13 +86,13 @@ public final class Replicated<T> implements AutoCloseable {
         CompletableFuture<CallResult> called;
         try {
             called = object.async(recorder -> {
-                var _ = command.apply(recorder);
+                var unused = command.apply(recorder);
             }, sending);
         } catch (Failure e) {
             throw SynodException.of(e);
         }
         CompletableFuture<R> result = new CompletableFuture<>();
-        var _ = called.whenCompleteAsync((outcome, failure) -> {
+        var unused = called.whenCompleteAsync((outcome, failure) -> {
             Throwable thrown = failure == null ? outcome.failure() : SynodException.of(failure);
             if (thrown == null) {
                 result.complete(cast(outcome.value()));

@@ -1,17 +1,16 @@
 package io.synod;
 
-import io.synod.client.ClientSettings;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ConfigurationException;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.append.Callbacks;
+import io.synod.internal.attach.Attachment;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LocalLog;
 import io.synod.internal.replicate.ObjectCopy;
 import io.synod.internal.replicate.ReplicatedObject;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,7 @@ public final class Synod implements AutoCloseable {
     /** A client node of this process, with what writes and what reads through it. */
     private record OwnNode(Appender appender, LocalLog log) {}
 
-    private final ClusterFile cluster;
+    private final Attachment attachment;
     private final Learners learners;
     private final Callbacks callbacks = new Callbacks();
     private final List<AutoCloseable> open = new ArrayList<>();
@@ -42,9 +41,10 @@ public final class Synod implements AutoCloseable {
     private @Nullable OwnNode commands;
     private boolean closed;
 
-    private Synod(ClusterFile cluster) {
-        this.cluster = cluster;
-        this.learners = Learners.of(cluster);
+    /** The embedded library calls this constructor through a method handle, so that no internal type stands in the API. */
+    private Synod(Attachment attachment) {
+        this.attachment = attachment;
+        this.learners = attachment.learners();
     }
 
     /**
@@ -54,6 +54,16 @@ public final class Synod implements AutoCloseable {
      */
     public static Synod connect(Path clusterFile) {
         return connect(() -> ClusterFile.read(clusterFile));
+    }
+
+    /**
+     * As {@link #connect(Path)}, with properties that win over the lines of the file, such as {@code synod.token-file}. A relative
+     * path in them is seen from the file, as in its own lines.
+     *
+     * @throws SynodException if the two do not describe a cluster, in one line that says why
+     */
+    public static Synod connect(Path clusterFile, Map<String, String> properties) {
+        return connect(() -> ClusterFile.read(clusterFile, properties));
     }
 
     /**
@@ -67,7 +77,7 @@ public final class Synod implements AutoCloseable {
 
     private static Synod connect(Supplier<ClusterFile> cluster) {
         try {
-            return new Synod(cluster.get());
+            return new Synod(Attachment.to(cluster.get()));
         } catch (ConfigurationException e) {
             throw new SynodException(String.valueOf(e.getMessage()), e);
         }
@@ -102,11 +112,8 @@ public final class Synod implements AutoCloseable {
     /** @param forApplication whether the application gets the outcomes. It needs the index of a value then, for which a learner may be asked */
     private OwnNode start(boolean forApplication) {
         try {
-            Duration deadline = cluster.time("paxos.client.deadline");
-            ClientSettings settings = cluster.clientSettings().withLocates(forApplication);
-            Appender appender = Appender.start(cluster,
-                    deadline == null ? settings : settings.withDeadlineNanos(deadline.toNanos()), callbacks,
-                    forApplication);
+            Appender appender = Appender.start(attachment.nodes(),
+                    attachment.settings().get().withLocates(forApplication), callbacks, forApplication);
             return new OwnNode(appender, LocalLog.of(appender.client(), appender.node(), learners));
         } catch (ConfigurationException e) {
             throw new SynodException(String.valueOf(e.getMessage()), e);
@@ -167,7 +174,7 @@ public final class Synod implements AutoCloseable {
                 + (commands == null ? 0 : count.applyAsLong(commands.appender()));
     }
 
-    /** Lets go of everything that was made here. Values under way get an outcome. */
+    /** Lets go of everything that was made here, and stops an embedded replica. Values under way get an outcome. */
     @Override
     public void close() {
         List<AutoCloseable> closing;
@@ -184,13 +191,15 @@ public final class Synod implements AutoCloseable {
                 closing.add(commands.appender());
             }
         }
-        for (AutoCloseable one : closing) {
-            try {
+        try {
+            for (AutoCloseable one : closing) {
                 one.close();
-            } catch (Exception e) {
-                throw new IllegalStateException(e);
             }
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        } finally {
+            callbacks.close();
+            attachment.end().run();
         }
-        callbacks.close();
     }
 }

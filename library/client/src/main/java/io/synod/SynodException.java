@@ -24,11 +24,11 @@ public class SynodException extends RuntimeException {
         String message = String.valueOf(failure.getMessage());
         Throwable cause = failure.getCause();
         return switch (failure) {
-            case CompletionException _ when cause != null -> of(cause);
-            case Failure.LogGone _ -> new LogGoneException(message);
-            case Failure.OutcomeUnknown _ -> new UnknownOutcomeException(message);
+            case CompletionException unused when cause != null -> of(cause);
+            case Failure.LogGone unused -> new LogGoneException(message);
+            case Failure.OutcomeUnknown unused -> new UnknownOutcomeException(message);
             case Failure.Refused refused -> new RefusedException(RefusedException.Reason.of(refused.reason()), message);
-            case Failure _ -> new SynodException(message, cause instanceof Failure ? of(cause) : cause);
+            case Failure unused -> new SynodException(message, cause instanceof Failure ? of(cause) : cause);
             default -> new SynodException(failure.toString(), failure);
         };
     }

@@ -5,7 +5,8 @@ public final class UnknownOutcomeException extends SynodException {
 
     private static final long serialVersionUID = 1L;
 
-    UnknownOutcomeException(String message) {
+    /** @param message one line for people */
+    public UnknownOutcomeException(String message) {
         super(message);
     }
 }

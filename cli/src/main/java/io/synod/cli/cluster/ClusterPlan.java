@@ -45,6 +45,8 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
 
     static final int NO_TRIMMER = -1;
     static final String HOST = "127.0.0.1";
+    /** The client-service that {@code up} starts. Where its id is free, replica 0 answers at its HTTP port. */
+    static final ServiceName CLIENT_SERVICE = new ServiceName(NodeType.CLIENT, 0);
 
     private static final String CLUSTER = "paxos.cluster.";
     private static final String CONTINUES = CLUSTER + "continues";
@@ -55,6 +57,7 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
     private static final String PORT_OFFSET = "synod.port-offset";
     private static final String TRIMMER = "synod.trimmer";
     private static final String CAN_TRIM = "paxos.learner.can-trim";
+    private static final String CLIENT_HTTP = "synod.http.client-0";
     private static final int PORT_MAX = 65_535;
 
     /** Refuses what cannot be. */
@@ -159,12 +162,24 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
         return services;
     }
 
+    /** Returns whether a client-service belongs to the cluster. A cluster that began as one replica has none. */
+    boolean hasClientService() {
+        return !free.contains(CLIENT_SERVICE);
+    }
+
     int udpPort(ServiceName service) {
         return service.type().udpPort(service.id()) + portOffset;
     }
 
     int httpPort(ServiceName service) {
         return service.type().httpPort(service.id()) + portOffset;
+    }
+
+    /** Returns all ports at which a process answers HTTP. */
+    List<Integer> httpPorts(ServiceName service) {
+        return !hasClientService() && service.equals(new ServiceName(NodeType.REPLICA, 0))
+                ? List.of(httpPort(service), httpPort(CLIENT_SERVICE))
+                : List.of(httpPort(service));
     }
 
     /** Returns whether a process is the only one that asks for trims. */
@@ -200,6 +215,9 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
             lines.add(KEY_FILE + "=" + DataDirectory.CLIENT_KEYS);
         }
         lines.add(PORT_OFFSET + "=" + portOffset);
+        if (!hasClientService()) {
+            lines.add(CLIENT_HTTP + "=" + HOST + ":" + httpPort(new ServiceName(NodeType.REPLICA, 0)));
+        }
         if (trimmer != null) {
             lines.add(TRIMMER + "=" + trimmer);
             // The one that may is told so on its command line.
@@ -230,11 +248,15 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
                 file.quorums(), file.timing(),
                 storage == null || storage.equals("memory"),
                 file.property(KEY_FILE) != null, file.continuation(),
-                free(cluster));
+                free(file));
     }
 
-    private static Set<ServiceName> free(ClusterAddresses cluster) {
+    private static Set<ServiceName> free(ClusterFile file) {
+        ClusterAddresses cluster = file.addresses();
         Set<ServiceName> free = new TreeSet<>();
+        if (cluster.layout().replicas() && file.property(CLIENT_HTTP) != null) {
+            free.add(CLIENT_SERVICE);
+        }
         for (NodeType type : ServiceName.TYPES) {
             for (int id = 0; id < cluster.layout().count(type); id++) {
                 if (!cluster.addresses().containsKey(NodeId.of(type, id))) {

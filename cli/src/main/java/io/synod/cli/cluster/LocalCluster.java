@@ -113,8 +113,12 @@ final class LocalCluster {
             command.add("--paxos.acceptor.data-directory=" + data.storeDirectory(service));
         }
         if (service.type().hosts(RoleType.LEARNER) && service.type() != NodeType.CLIENT) {
-            command.add("--paxos.learner.client-services=" + ClusterPlan.HOST + ":"
-                    + plan.httpPort(new ServiceName(NodeType.CLIENT, 0)));
+            int clientPort = plan.httpPort(ClusterPlan.CLIENT_SERVICE);
+            if (plan.hasClientService()) {
+                command.add("--paxos.learner.client-services=" + ClusterPlan.HOST + ":" + clientPort);
+            } else if (service.id() == 0) {
+                command.add("--paxos.client.http-port=" + clientPort);
+            }
             command.add("--paxos.learner.data-directory=" + data.learnerDirectory(service));
         }
         if (plan.isTrimmer(service)) {

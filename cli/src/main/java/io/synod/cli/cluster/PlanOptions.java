@@ -4,6 +4,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.ClusterTiming;
 import io.synod.protocol.NodeType;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -22,7 +23,7 @@ final class PlanOptions {
     private @Nullable Integer learners;
 
     @Option(names = "--replicas", paramLabel = "N",
-            description = "replicas instead, each an acceptor, a proposer and a learner in one process")
+            description = "replicas instead, each an acceptor, a proposer and a learner in one process; a single one needs no client-service")
     private @Nullable Integer replicas;
 
     @Option(names = "--phase1", paramLabel = "N", description = "acceptors in a phase-1 quorum (default: a majority)")
@@ -82,7 +83,8 @@ final class PlanOptions {
         requireEither();
         return replicas != null
                 ? new ClusterPlan(name, 0, 0, 0, replicas, or(portOffset, 0), trimmer,
-                        ClusterPlan.quorums(replicas, phase1, phase2), timing(), memory, !plain)
+                        ClusterPlan.quorums(replicas, phase1, phase2), timing(), memory, !plain, null,
+                        replicas == 1 ? Set.of(ClusterPlan.CLIENT_SERVICE) : Set.of())
                 : new ClusterPlan(name, or(acceptors, 3), or(proposers, 1), or(learners, 1), 0, or(portOffset, 0),
                         trimmer, ClusterPlan.quorums(or(acceptors, 3), phase1, phase2), timing(), memory,
                         !plain);

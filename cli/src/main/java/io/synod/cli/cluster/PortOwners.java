@@ -46,9 +46,10 @@ final class PortOwners {
             if (!isUdpFree(udp)) {
                 lines.add("UDP port " + udp + " (" + service + ") is in use" + by("udp", udp));
             }
-            int http = plan.httpPort(service);
-            if (!isTcpFree(http)) {
-                lines.add("TCP port " + http + " (" + service + ", HTTP) is in use" + by("tcp", http));
+            for (int http : plan.httpPorts(service)) {
+                if (!isTcpFree(http)) {
+                    lines.add("TCP port " + http + " (" + service + ", HTTP) is in use" + by("tcp", http));
+                }
             }
         }
         return lines;

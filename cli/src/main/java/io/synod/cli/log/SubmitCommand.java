@@ -6,6 +6,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.client.ClientSettings;
+import io.synod.cluster.ClientNode;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.LineReader;
 import io.synod.cluster.Ranges;
@@ -105,7 +106,7 @@ public final class SubmitCommand implements Callable<Integer> {
                         quiet ? null : new PositionWriter(new FileOutputStream(FileDescriptor.out)));
         long startNanos = System.nanoTime();
         try (Callbacks callbacks = new Callbacks();
-                Appender appender = Appender.start(file, settings, callbacks, true)) {
+                Appender appender = Appender.start(role -> ClientNode.of(file, role), settings, callbacks, true)) {
             @Nullable CommandFailure mistake = submitInput(appender, report, settings.valueBytesMax());
             SubmitTally tally = report.await(submitted);
             ClientProcess.requireAlive(appender.node().loop());

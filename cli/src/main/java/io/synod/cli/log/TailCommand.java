@@ -76,7 +76,7 @@ public final class TailCommand implements Callable<Integer> {
         NodeId node = file.addresses().layout().learner(learner);
         ServiceCalls calls = cluster.calls(file);
         try (OutputStream out = new FileOutputStream(FileDescriptor.out);
-                LogFeed feed = LogFeed.at(new Learners(calls, List.of(file.http(node))), null, from)) {
+                LogFeed feed = LogFeed.at(Learners.at(calls, List.of(file.http(node))), null, from)) {
             new LogPrinter(feed, new Rest(node, file.http(node), calls), new LogPrinter.Options(follow, limit, format),
                     new PositionWriter(out), spec.commandLine().getErr()).run();
         }

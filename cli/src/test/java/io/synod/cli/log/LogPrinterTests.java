@@ -64,7 +64,7 @@ class LogPrinterTests {
     private String tail(String from, boolean follow, long limit, ValueFormat format) throws Exception {
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
         ServiceCalls calls = ServiceCalls.plain();
-        try (LogFeed feed = LogFeed.at(new Learners(calls, List.of(learner.address())), null, from)) {
+        try (LogFeed feed = LogFeed.at(Learners.at(calls, List.of(learner.address())), null, from)) {
             new LogPrinter(feed, new Rest("learner-0", learner.address(), calls),
                     new LogPrinter.Options(follow, limit, format), new PositionWriter(lines),
                     new PrintWriter(err, true))
@@ -202,7 +202,7 @@ class LogPrinterTests {
                 Thread.currentThread().interrupt();
             }
         };
-        try (LogFeed feed = LogFeed.at(new Learners(ServiceCalls.plain(), List.of(learner.address())), null, "1")) {
+        try (LogFeed feed = LogFeed.at(Learners.at(ServiceCalls.plain(), List.of(learner.address())), null, "1")) {
             assertThatThrownBy(() -> feed.read(TimeUnit.SECONDS.toNanos(20), interrupting))
                     .isInstanceOf(InterruptedException.class);
         } finally {

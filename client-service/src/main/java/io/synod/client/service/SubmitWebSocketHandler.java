@@ -23,6 +23,7 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
     /** What a frame may have beyond twice the largest value. */
     private static final int FRAME_BYTES_MORE = 64 << 10;
 
+    private static final int BUFFER_BYTES = 8 << 10;
     private static final String INCOMING = "synod.incoming";
     private static final int REASON_CHARS_MAX = 120;
 
@@ -63,6 +64,9 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
         if (session == null) {
             throw new IllegalStateException("a WebSocket of another server");
         }
+        // A replica's container has small buffers, which suit the WebSockets that only read.
+        session.setMaxTextMessageBufferSize(BUFFER_BYTES);
+        session.setMaxBinaryMessageBufferSize(BUFFER_BYTES);
         String keys = socket.getAttributes().get(SubmitHandshake.KEYS) instanceof String given ? given : null;
         Submitter submitter = new Submitter(socket, session.getBasicRemote(), submitters, keys);
         socket.getAttributes().put(INCOMING, new Incoming(submitter));

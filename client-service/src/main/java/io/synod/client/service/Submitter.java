@@ -1,6 +1,6 @@
 package io.synod.client.service;
 
-import io.synod.http.EndingWebSocket;
+import io.synod.node.reading.EndingWebSocket;
 import io.synod.protocol.Bytes;
 import jakarta.websocket.RemoteEndpoint;
 import java.io.IOException;

@@ -89,7 +89,7 @@ final class MessageEncoder {
                             .putLong(ok.trimPoint())
                             .putLong(ok.watermark())
                             .put(Codes.of(ok.values()));
-            case DeregisterLearner _ -> {}
+            case DeregisterLearner unused -> {}
             case ResendRequest repeat ->
                     out.putLong(repeat.first()).putLong(repeat.last())
                             .put(wish(repeat.values(), repeat.envelopes(), level));

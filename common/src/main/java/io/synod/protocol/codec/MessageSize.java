@@ -61,41 +61,42 @@ public final class MessageSize {
     /** Returns the length of the message's body in bytes, its frame not counted. */
     public static int of(Message message) {
         return switch (message) {
-            case Prepare _ -> BALLOT + INSTANCE + LOG_ID;
+            case Prepare unused -> BALLOT + INSTANCE + LOG_ID;
             case PromisePage promise -> promise(promise);
             case Accept accept -> BALLOT + INSTANCE + accept.value().length();
             case Accepted accepted ->
                     BALLOT + INSTANCE + 8 + 1 + (accepted.value() == null ? 0 : accepted.value().length());
-            case Preempted _ -> BALLOT + BALLOT + INSTANCE;
-            case AcceptRefused _ -> BALLOT + INSTANCE + 1;
-            case Trimmed _ -> INSTANCE;
-            case Heartbeat _ -> LOG_ID + BALLOT + INSTANCE;
-            case AcceptorBeacon _ -> STORAGE_ID + LOG_ID + 1 + BALLOT + BALLOT + 8 + 3 * INSTANCE + 8 + 1;
-            case RegisterLearner _ -> LOG_ID + INSTANCE + 1;
-            case LearnerRegistered _ -> LOG_ID + INSTANCE + INSTANCE + 1;
-            case DeregisterLearner _ -> 0;
-            case ResendRequest _ -> INSTANCE + INSTANCE + 1;
-            case Repropose _ -> INSTANCE + INSTANCE;
+            case Preempted unused -> BALLOT + BALLOT + INSTANCE;
+            case AcceptRefused unused -> BALLOT + INSTANCE + 1;
+            case Trimmed unused -> INSTANCE;
+            case Heartbeat unused -> LOG_ID + BALLOT + INSTANCE;
+            case AcceptorBeacon unused -> STORAGE_ID + LOG_ID + 1 + BALLOT + BALLOT + 8 + 3 * INSTANCE + 8 + 1;
+            case RegisterLearner unused -> LOG_ID + INSTANCE + 1;
+            case LearnerRegistered unused -> LOG_ID + INSTANCE + INSTANCE + 1;
+            case DeregisterLearner unused -> 0;
+            case ResendRequest unused -> INSTANCE + INSTANCE + 1;
+            case Repropose unused -> INSTANCE + INSTANCE;
             case Report report ->
                     STORAGE_ID + LOG_ID + INSTANCE + 1 + report.hashes().size() * PREFIX_HASH;
             case TrimRequest request -> LOG_ID + INSTANCE + 8 + 2 + 2 * request.excluded().size();
             case TrimState state ->
                     INSTANCE + INSTANCE + 2 + 2 * state.excluded().size() + 2 + state.held().size() * INSTANCE;
-            case Form _ -> STORAGE_ID;
-            case FormReply _ -> STORAGE_ID + STORAGE_ID + LOG_ID;
+            case Form unused -> STORAGE_ID;
+            case FormReply unused -> STORAGE_ID + STORAGE_ID + LOG_ID;
             case Submit submit -> LOG_ID + 8 + submit.entries().length();
-            case SubmitRefused _ -> 8 + 1 + 4;
-            case LeaderHint _ -> 4;
+            case SubmitRefused unused -> 8 + 1 + 4;
+            case LeaderHint unused -> 4;
             case Forward forward -> LOG_ID + 8 + 8 + forward.entries().length();
-            case ForwardRefused _ -> 8 + 8 + 1 + 4;
-            case Challenge _, ChallengeResponse _ -> 8;
-            case Locate _ -> LOG_ID + INSTANCE + SESSION_ID + 8;
-            case Located _ -> INSTANCE + SESSION_ID + 8 + 4;
-            case LocateKey _ -> LOG_ID + INSTANCE + SESSION_ID + 8 + DIGEST;
-            case KeyLocated _ -> INSTANCE + SESSION_ID + 8 + INSTANCE + 4 + DIGEST;
+            case ForwardRefused unused -> 8 + 8 + 1 + 4;
+            case Challenge unused -> 8;
+            case ChallengeResponse unused -> 8;
+            case Locate unused -> LOG_ID + INSTANCE + SESSION_ID + 8;
+            case Located unused -> INSTANCE + SESSION_ID + 8 + 4;
+            case LocateKey unused -> LOG_ID + INSTANCE + SESSION_ID + 8 + DIGEST;
+            case KeyLocated unused -> INSTANCE + SESSION_ID + 8 + INSTANCE + 4 + DIGEST;
             case MembershipUpdate update -> MembershipBytes.of(update.memberships()).length;
-            case ReadQuestion _ -> 8 + LOG_ID;
-            case ReadAnswer _ -> 8 + LOG_ID + STORAGE_ID + INSTANCE;
+            case ReadQuestion unused -> 8 + LOG_ID;
+            case ReadAnswer unused -> 8 + LOG_ID + STORAGE_ID + INSTANCE;
         };
     }
 

@@ -4,8 +4,7 @@ import io.synod.protocol.NodeType;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import javax.crypto.KDF;
-import javax.crypto.spec.HKDFParameterSpec;
+import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +22,9 @@ public final class SenderKeys {
     private static final byte[] MEMBERS = "synod 1 members".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] DATAGRAMS = "synod 2 datagrams".getBytes(StandardCharsets.US_ASCII);
 
-    private static final int KEY_BYTES = 32;
+    private static final String HMAC = "HmacSHA256";
 
-    private final KDF kdf = hkdf();
+    private final Mac hmac = hmac();
     private final ByteBuffer info = ByteBuffer.allocate(DATAGRAMS.length + 8 + 1 + 4 + 8 + 8);
     private final long clusterId;
 
@@ -55,7 +54,7 @@ public final class SenderKeys {
                 .putInt(id)
                 .putLong(incarnation)
                 .putLong(epoch);
-        return new DatagramCipher(key, epoch, new SecretKeySpec(expand(kdf, family, info.array()), "AES"));
+        return new DatagramCipher(key, epoch, new SecretKeySpec(expand(hmac, family, info.array()), "AES"));
     }
 
     static byte[] clientSecret(byte[] secret) {
@@ -67,23 +66,28 @@ public final class SenderKeys {
     }
 
     static byte[] expand(byte[] secret, byte[] info) {
-        return expand(hkdf(), secret, info);
+        return expand(hmac(), secret, info);
     }
 
-    /** A secret is drawn at random or expanded from one, so there is nothing to extract (RFC 5869, section 3.3). */
-    private static byte[] expand(KDF kdf, byte[] secret, byte[] info) {
+    /**
+     * A secret is drawn at random or expanded from one, so there is nothing to extract (RFC 5869, section 3.3). A key is as
+     * long as the hash, so it is the first block of the expansion (section 2.3).
+     */
+    private static byte[] expand(Mac hmac, byte[] secret, byte[] info) {
         try {
-            return kdf.deriveData(HKDFParameterSpec.expandOnly(new SecretKeySpec(secret, "HKDF"), info, KEY_BYTES));
+            hmac.init(new SecretKeySpec(secret, HMAC));
+            hmac.update(info);
+            return hmac.doFinal(new byte[] {1});
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("a secret of " + secret.length + " bytes cannot be expanded", e);
         }
     }
 
-    private static KDF hkdf() {
+    private static Mac hmac() {
         try {
-            return KDF.getInstance("HKDF-SHA256");
+            return Mac.getInstance(HMAC);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform from 25 on has HKDF-SHA256", e);
+            throw new IllegalStateException("every Java platform has " + HMAC, e);
         }
     }
 }

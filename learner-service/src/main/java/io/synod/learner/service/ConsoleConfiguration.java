@@ -11,9 +11,11 @@ import io.synod.learner.service.console.ClusterController;
 import io.synod.learner.service.console.ClusterView;
 import io.synod.node.ServerNode;
 import io.synod.node.part.NodeDescription;
-import io.synod.observability.IdsAsText;
+import io.synod.node.reading.Subscribers;
+import io.synod.node.report.NodeJson;
 import io.synod.observability.PaxosEndpoint;
 import io.synod.protocol.NodeId;
+import io.synod.protocol.NodeType;
 import io.synod.runtime.Node;
 import io.synod.udp.PeerAddress;
 import io.synod.udp.PeerDirectory;
@@ -47,7 +49,6 @@ public class ConsoleConfiguration implements WebMvcConfigurer {
             ServerNode server,
             PropertyValues properties,
             PaxosEndpoint endpoint,
-            IdsAsText ids,
             ServiceCalls calls,
             Subscribers subscribers,
             ObjectProvider<HealthEndpoint> health) {
@@ -56,11 +57,14 @@ public class ConsoleConfiguration implements WebMvcConfigurer {
         PeerDirectory peers = server.transport().peers();
         NodeId self = server.core().identity().nodeId();
         ClusterView view = new ClusterView(
-                new ClusterView.Self(self, () -> ids.get().valueToTree(endpoint.paxos()), () -> isReady(health)),
+                new ClusterView.Self(self, () -> NodeJson.VIEWS.valueToTree(endpoint.paxos()), () -> isReady(health)),
                 () -> addresses(node, peers), () -> node.memberships().newest().quorums(),
                 ClientServices.parse(properties.get(CLIENT_SERVICES)), calls, System::nanoTime);
         ClusterController.Abilities abilities = new ClusterController.Abilities(
-                properties.get(CAN_TRIM), properties.get(CLIENT_SERVICES).size(), subscribers.max());
+                properties.get(CAN_TRIM),
+                // A replica takes values itself.
+                properties.get(CLIENT_SERVICES).size() + (description.role() == NodeType.REPLICA ? 1 : 0),
+                subscribers.max());
         return new ClusterController(view, description.cluster().name(), () -> node.memberships().newest(),
                 self.toString(), abilities, subscribers::count);
     }

@@ -3,9 +3,7 @@ package io.synod.learner.service;
 import static io.synod.cluster.PaxosProperties.CLIENT_SERVICES;
 import static io.synod.cluster.PaxosProperties.LEARNER_FREE_BYTES_MIN;
 import static io.synod.cluster.PaxosProperties.SUBSCRIBERS_MAX;
-import static io.synod.cluster.PaxosProperties.SUBSCRIBER_SILENCE_MAX;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.synod.cluster.PropertyValues;
 import io.synod.cluster.ServiceCalls;
 import io.synod.http.ProblemJson;
@@ -14,12 +12,14 @@ import io.synod.http.Tickets;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.LogWatch;
 import io.synod.node.ServerNode;
-import io.synod.node.learner.Backups;
 import io.synod.node.learner.LearnerPart;
+import io.synod.node.reading.PageRooms;
+import io.synod.node.reading.Subscribers;
+import io.synod.node.reading.ValueJson;
 import io.synod.node.status.StoreProbe;
-import java.time.Duration;
-import org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomizer;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -32,9 +32,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Configuration(proxyBeanMethods = false)
 @Import(LearnerWebSocketConfiguration.class)
 public class LearnerConfiguration {
-
-    /** A page has about a megabyte, in a process whose memory the retained log may nearly fill. */
-    private static final int PAGES_MAX = 32;
 
     @Bean
     LearnerPart learnerPart(ServerNode node) {
@@ -60,12 +57,12 @@ public class LearnerConfiguration {
 
     @Bean
     CheckpointController checkpointController(LearnerPart learner) {
-        return new CheckpointController(learner.log(), learner.store(), learner.checkpoints());
+        return new CheckpointController(learner.checkpointCalls());
     }
 
     @Bean
     LogStateController logStateController(LearnerPart learner) {
-        return new LogStateController(learner.log(), learner.store(), learner.checkpoints());
+        return new LogStateController(learner.states());
     }
 
     @Bean
@@ -88,15 +85,6 @@ public class LearnerConfiguration {
         return new BackupEndpoint(learner.backups());
     }
 
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    private interface WithoutNulls {}
-
-    /** A file of a backup that has no checksum has no such member in JSON. */
-    @Bean
-    static JsonMapperBuilderCustomizer backupFilesWithoutNulls() {
-        return builder -> builder.addMixIn(Backups.BackupFile.class, WithoutNulls.class);
-    }
-
     @Bean
     LearnerMetrics learnerMetrics(ServerNode node, LearnerPart learner, Subscribers subscribers,
             PropertyValues properties) {
@@ -106,7 +94,7 @@ public class LearnerConfiguration {
 
     @Bean
     PageLimit pageLimit() {
-        return new PageLimit(PAGES_MAX);
+        return new PageLimit(PageRooms.USUAL);
     }
 
     @Bean
@@ -126,7 +114,9 @@ public class LearnerConfiguration {
         return new ValuesController(log, subscribers.watch(), pageLimit, streams);
     }
 
+    /** A replica takes values itself. */
     @Bean
+    @ConditionalOnProperty(name = "paxos.role", havingValue = "learner", matchIfMissing = true)
     SubmissionController submissionController(PropertyValues properties, ServiceCalls calls) {
         return new SubmissionController(ClientServices.parse(properties.get(CLIENT_SERVICES)), calls);
     }
@@ -143,11 +133,30 @@ public class LearnerConfiguration {
 
     @Bean
     Subscribers subscribers(DeliveredLog log, PropertyValues properties) {
-        Duration silenceMax = properties.get(SUBSCRIBER_SILENCE_MAX);
-        if (silenceMax.compareTo(Duration.ofNanos(2 * Subscriber.PING_NANOS)) < 0) {
-            throw SUBSCRIBER_SILENCE_MAX.refuse(silenceMax.toMillis() + "ms",
-                    "must be 30s or more, twice the time between two pings");
-        }
         return new Subscribers(log, new LogWatch(log), properties.get(SUBSCRIBERS_MAX));
+    }
+
+    /** Subscribers are told of the stop first of all, so that the web server need not wait for them. */
+    @Bean
+    SmartLifecycle subscribersEndFirst(Subscribers subscribers) {
+        return new SmartLifecycle() {
+            private volatile boolean running;
+
+            @Override
+            public void start() {
+                running = true;
+            }
+
+            @Override
+            public void stop() {
+                running = false;
+                subscribers.close();
+            }
+
+            @Override
+            public boolean isRunning() {
+                return running;
+            }
+        };
     }
 }

@@ -10,6 +10,8 @@ import io.synod.learner.LearnerView.State;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.storage.LearnerStore;
 import io.synod.node.learner.ReadPoints;
+import io.synod.node.reading.Subscribers;
+import io.synod.node.reading.SubscriptionEnd;
 import io.synod.node.status.NodeViews;
 import io.synod.node.status.RoleProbe;
 import io.synod.storage.CommitTimes;

@@ -3,7 +3,7 @@ package io.synod.learner.service;
 import io.synod.http.Problems;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.storage.RecordDamagedException;
-import org.springframework.http.HttpStatus;
+import io.synod.node.reading.ReadProblems;
 import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
@@ -15,18 +15,13 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 final class LearnerProblemAdvice {
 
     @ExceptionHandler
-    ResponseEntity<ProblemDetail> onBadParameter(BadParameterException e) {
-        return respond(Problems.of(HttpStatus.BAD_REQUEST, String.valueOf(e.getMessage())));
-    }
-
-    @ExceptionHandler
     ResponseEntity<ProblemDetail> onGone(PositionGoneException e) {
-        return respond(LearnerProblems.gone(e));
+        return respond(Problems.of(ReadProblems.gone(e)));
     }
 
     @ExceptionHandler
     ResponseEntity<ProblemDetail> onDamaged(RecordDamagedException e) {
-        return respond(LearnerProblems.damaged(e));
+        return respond(Problems.of(ReadProblems.damaged(e)));
     }
 
     private static ResponseEntity<ProblemDetail> respond(ProblemDetail problem) {

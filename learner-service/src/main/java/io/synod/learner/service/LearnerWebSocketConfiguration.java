@@ -1,11 +1,12 @@
 package io.synod.learner.service;
 
 import static io.synod.cluster.PaxosProperties.ALLOWED_ORIGINS;
-import static io.synod.cluster.PaxosProperties.SUBSCRIBER_SILENCE_MAX;
 
 import io.synod.cluster.PropertyValues;
 import io.synod.http.ProblemJson;
 import io.synod.learner.log.DeliveredLog;
+import io.synod.node.reading.Subscribers;
+import io.synod.node.reading.ValueJson;
 import java.util.Set;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -33,8 +34,8 @@ class LearnerWebSocketConfiguration implements WebSocketConfigurer {
     LearnerWebSocketConfiguration(
             DeliveredLog log, JsonMapper mapper, Subscribers subscribers, PropertyValues properties) {
         this.handler = new ValuesWebSocketHandler(log, new ValueJson(mapper), subscribers,
-                properties.get(SUBSCRIBER_SILENCE_MAX).toNanos());
-        this.handshake = new ValuesHandshake(log, subscribers, Set.copyOf(properties.get(ALLOWED_ORIGINS)),
+                Subscribers.silenceNanosMax(properties));
+        this.handshake = new ValuesHandshake(subscribers, Set.copyOf(properties.get(ALLOWED_ORIGINS)),
                 new ProblemJson(mapper));
         this.properties = properties;
     }

@@ -1,50 +1,37 @@
 package io.synod.learner.service;
 
+import io.synod.node.reading.PageRooms;
+import io.synod.node.reading.ValuePages;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.servlet.HandlerInterceptor;
 
-/**
- * How many pages of values may be in memory at a time, from the reading of the first value until the answer is written. A
- * request that waits for values holds none. Thread-safe.
- */
+/** Gives each request its room among {@link PageRooms}, and takes it back when the answer is written. Thread-safe. */
 final class PageLimit implements HandlerInterceptor {
 
-    private static final String HELD = PageLimit.class.getName();
-    private static final long WAIT_SECONDS_MAX = 2;
+    private static final String ROOM = PageLimit.class.getName();
 
-    private final Semaphore pages;
+    private final PageRooms rooms;
 
     PageLimit(int pagesMax) {
-        pages = new Semaphore(pagesMax);
+        rooms = new PageRooms(pagesMax);
     }
 
-    /** Makes room for the page of a request, which waits a little for it; returns false if there is none. */
-    boolean enter(HttpServletRequest request) throws InterruptedException {
-        if (request.getAttribute(HELD) != null) {
-            return true;
+    ValuePages.Room roomOf(HttpServletRequest request) {
+        if (request.getAttribute(ROOM) instanceof ValuePages.Room room) {
+            return room;
         }
-        if (!pages.tryAcquire(WAIT_SECONDS_MAX, TimeUnit.SECONDS)) {
-            return false;
-        }
-        request.setAttribute(HELD, true);
-        return true;
-    }
-
-    /** The request has no page after all, or its answer is written. */
-    void leave(HttpServletRequest request) {
-        if (request.getAttribute(HELD) != null) {
-            request.removeAttribute(HELD);
-            pages.release();
-        }
+        ValuePages.Room room = rooms.newRoom();
+        request.setAttribute(ROOM, room);
+        return room;
     }
 
     @Override
     public void afterCompletion(
             HttpServletRequest request, HttpServletResponse response, Object handler, @Nullable Exception failure) {
-        leave(request);
+        if (request.getAttribute(ROOM) instanceof ValuePages.Room room) {
+            room.leave();
+        }
     }
 }

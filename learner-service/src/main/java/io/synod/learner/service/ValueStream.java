@@ -9,6 +9,12 @@ import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.storage.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
+import io.synod.node.reading.DeliveredValue;
+import io.synod.node.reading.ReadParameters;
+import io.synod.node.reading.ReadProblems;
+import io.synod.node.reading.Subscriber;
+import io.synod.node.reading.Subscribers;
+import io.synod.node.reading.ValueJson;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
 import jakarta.servlet.http.HttpServletResponse;
@@ -138,10 +144,10 @@ final class ValueStream {
                 try {
                     position = log.read(position, VALUES_A_READ, BYTES_A_READ, this);
                 } catch (PositionGoneException e) {
-                    writeProblem(LearnerProblems.gone(e));
+                    writeProblem(Problems.of(ReadProblems.gone(e)));
                     return;
                 } catch (RecordDamagedException e) {
-                    writeProblem(LearnerProblems.damaged(e));
+                    writeProblem(Problems.of(ReadProblems.damaged(e)));
                     return;
                 }
             }

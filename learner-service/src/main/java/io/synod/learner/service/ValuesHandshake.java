@@ -3,13 +3,13 @@ package io.synod.learner.service;
 import io.synod.http.ProblemJson;
 import io.synod.http.Problems;
 import io.synod.http.WebSocketGuard;
-import io.synod.learner.log.DeliveredLog;
-import io.synod.node.problem.ProblemType;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.Subscribers;
+import io.synod.node.reading.Subscription;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.server.ServerHttpRequest;
 import org.springframework.http.server.ServerHttpResponse;
 import org.springframework.http.server.ServletServerHttpRequest;
@@ -27,14 +27,11 @@ final class ValuesHandshake implements HandshakeInterceptor {
     /** The attribute that holds the {@link Subscription}. */
     static final String SUBSCRIPTION = "synod.subscription";
 
-    private final DeliveredLog delivered;
     private final Subscribers subscribers;
     private final WebSocketGuard guard;
 
     /** @param allowedOrigins the web origins, beside this learner's own, whose pages may subscribe */
-    ValuesHandshake(
-            DeliveredLog delivered, Subscribers subscribers, Set<String> allowedOrigins, ProblemJson problems) {
-        this.delivered = delivered;
+    ValuesHandshake(Subscribers subscribers, Set<String> allowedOrigins, ProblemJson problems) {
         this.subscribers = subscribers;
         this.guard = new WebSocketGuard(allowedOrigins, problems, "GET /api/values reads the log", "subscribe");
     }
@@ -52,25 +49,12 @@ final class ValuesHandshake implements HandshakeInterceptor {
         if (!guard.passes(request, response)) {
             return false;
         }
-        Subscription subscription;
         try {
-            subscription = Subscription.of(servlet.getServletRequest().getParameterMap(), delivered);
-        } catch (BadParameterException e) {
-            return guard.refuse(response, Problems.of(HttpStatus.BAD_REQUEST, String.valueOf(e.getMessage())));
+            attributes.put(SUBSCRIPTION, subscribers.admit(servlet.getServletRequest().getParameterMap()));
+            return true;
+        } catch (ProblemException e) {
+            return guard.refuse(response, Problems.of(e));
         }
-        if (delivered.isOther(subscription.logId(), subscription.start().position())) {
-            return guard.refuse(response,
-                    Problems.of(HttpStatus.CONFLICT, ProblemType.OTHER_LOG, "this learner delivers log "
-                            + delivered.logId() + ", the position is one of log " + subscription.logId()));
-        }
-        if (subscribers.count() >= subscribers.max()) {
-            return guard.refuse(response,
-                    Problems.of(HttpStatus.SERVICE_UNAVAILABLE, ProblemType.OVERLOADED, "there are "
-                            + subscribers.max()
-                            + " subscribers, and no more are taken (paxos.learner.subscribers-max)"));
-        }
-        attributes.put(SUBSCRIPTION, subscription);
-        return true;
     }
 
     @Override

@@ -1,7 +1,13 @@
 package io.synod.learner.service;
 
 import io.synod.learner.log.DeliveredLog;
-import jakarta.websocket.RemoteEndpoint;
+import io.synod.node.reading.Frames;
+import io.synod.node.reading.Subscriber;
+import io.synod.node.reading.SubscriberSocket;
+import io.synod.node.reading.Subscribers;
+import io.synod.node.reading.Subscription;
+import io.synod.node.reading.SubscriptionEnd;
+import io.synod.node.reading.ValueJson;
 import jakarta.websocket.Session;
 import java.io.IOException;
 import java.util.List;
@@ -53,20 +59,13 @@ final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements S
                 || !(socket.getAttributes().get(ValuesHandshake.SUBSCRIPTION) instanceof Subscription subscription)) {
             throw new IllegalStateException("a WebSocket that came by no handshake of ours");
         }
-        if (!subscribers.enter()) {
-            subscribers.count(SubscriptionEnd.Kind.OVERLOADED);
-            socket.close(SubscriptionEnd.Kind.OVERLOADED.end().status());
-            return;
-        }
         session.getUserProperties().put(SEND_TIMEOUT, TimeUnit.NANOSECONDS.toMillis(silenceNanosMax));
-        RemoteEndpoint.Basic remote = session.getBasicRemote();
-        Frames frames = Frames.BINARY_PROTOCOL.equals(socket.getAcceptedProtocol())
-                ? new Frames.Binary(remote, delivered)
-                : new Frames.Json(remote, json, delivered);
-        Subscriber subscriber = new Subscriber(socket, remote, frames, delivered, subscription,
-                subscribers.watch().follow(subscription.client()), silenceNanosMax);
-        socket.getAttributes().put(SUBSCRIBER, subscriber);
-        subscribers.start(subscriber);
+        SubscriberSocket connection = new SpringSubscriberSocket(socket, session.getBasicRemote());
+        boolean binary = Frames.BINARY_PROTOCOL.equals(socket.getAcceptedProtocol());
+        session.getBasicRemote().setBatchingAllowed(!binary);
+        subscribers.subscribe(subscription, connection,
+                binary ? new Frames.Binary(connection, delivered) : new Frames.Json(connection, json, delivered),
+                silenceNanosMax, subscriber -> socket.getAttributes().put(SUBSCRIBER, subscriber));
     }
 
     private static @Nullable Subscriber subscriber(WebSocketSession socket) {

@@ -16,6 +16,7 @@ import io.synod.learner.storage.Checkpoint;
 import io.synod.learner.storage.CheckpointStore;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.MemoryLearnerStore;
+import io.synod.node.learner.CheckpointCalls;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.StorageId;
@@ -58,7 +59,8 @@ class CheckpointControllerTests {
             batch.open(new LogEntry.OpenSession(3, instance, 100));
             log.append(new Delivered(instance, batch.take(), List.of()));
         }
-        CheckpointController controller = new CheckpointController(log, store, new Checkpoints(checkpoints));
+        CheckpointController controller =
+                new CheckpointController(new CheckpointCalls(log, store, new Checkpoints(checkpoints)));
         mvc = MockMvcBuilders.standaloneSetup(controller)
                 .setControllerAdvice(new LearnerProblemAdvice(), new ProblemAdvice()).build();
     }

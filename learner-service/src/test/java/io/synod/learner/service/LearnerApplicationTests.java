@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.Deliveries;
 import io.synod.node.learner.Backups;
+import io.synod.node.reading.Subscribers;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;

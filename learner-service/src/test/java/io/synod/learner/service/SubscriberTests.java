@@ -18,6 +18,13 @@ import io.synod.learner.log.LogWatch;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.LearnerStore;
 import io.synod.learner.storage.RecordDamagedException;
+import io.synod.node.reading.Frames;
+import io.synod.node.reading.Subscriber;
+import io.synod.node.reading.SubscriberSocket;
+import io.synod.node.reading.Subscribers;
+import io.synod.node.reading.Subscription;
+import io.synod.node.reading.SubscriptionEnd;
+import io.synod.node.reading.ValueJson;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Continuation;
 import jakarta.websocket.RemoteEndpoint;
@@ -43,16 +50,17 @@ class SubscriberTests {
     private final LogWatch watch = new LogWatch(log);
     private final WebSocketSession socket = mock(WebSocketSession.class);
     private final RemoteEndpoint.Basic remote = mock(RemoteEndpoint.Basic.class);
+    private final SubscriberSocket connection = new SpringSubscriberSocket(socket, remote);
 
     @AfterEach
     void close() {
         watch.close();
     }
 
-    private Subscriber subscriber(long silenceNanosMax) throws IOException {
+    private Subscriber subscriber(long silenceNanosMax) {
         when(socket.isOpen()).thenReturn(true);
         when(socket.getId()).thenReturn("one");
-        return new Subscriber(socket, remote, new Frames.Json(remote, new ValueJson(new JsonMapper()), log), log,
+        return new Subscriber(connection, new Frames.Json(connection, new ValueJson(new JsonMapper()), log), log,
                 Subscription.of(Map.of("from", new String[] {"1"}), log), watch.follow(null), silenceNanosMax);
     }
 
@@ -86,8 +94,8 @@ class SubscriberTests {
         log.append(Deliveries.of(2));
         when(socket.isOpen()).thenReturn(true);
         when(socket.getId()).thenReturn("one");
-        Subscriber subscriber = new Subscriber(socket, remote,
-                new Frames.Json(remote, new ValueJson(new JsonMapper()), log),
+        Subscriber subscriber = new Subscriber(connection,
+                new Frames.Json(connection, new ValueJson(new JsonMapper()), log),
                 log, Subscription.of(Map.of("from", new String[] {"1"}, "progress", new String[] {"true"}), log),
                 watch.follow(null), TimeUnit.SECONDS.toNanos(60));
         subscriber.start(_ -> {});
@@ -104,8 +112,8 @@ class SubscriberTests {
         log.append(Deliveries.of(1));
         when(socket.isOpen()).thenReturn(true);
         when(socket.getId()).thenReturn("one");
-        Subscriber subscriber = new Subscriber(socket, remote,
-                new Frames.Json(remote, new ValueJson(new JsonMapper()), log),
+        Subscriber subscriber = new Subscriber(connection,
+                new Frames.Json(connection, new ValueJson(new JsonMapper()), log),
                 log, Subscription.of(Map.of("from", new String[] {"1"}, "progress", new String[] {"true"}), log),
                 watch.follow(null), TimeUnit.SECONDS.toNanos(60));
         subscriber.start(_ -> {});
@@ -164,8 +172,8 @@ class SubscriberTests {
         DeliveredLog damaged = new DeliveredLog(4, 1_000_000, store, Checkpoints.NONE);
         when(socket.isOpen()).thenReturn(true);
         when(socket.getId()).thenReturn("one");
-        Subscriber subscriber = new Subscriber(socket, remote,
-                new Frames.Json(remote, new ValueJson(new JsonMapper()), damaged), damaged,
+        Subscriber subscriber = new Subscriber(connection,
+                new Frames.Json(connection, new ValueJson(new JsonMapper()), damaged), damaged,
                 Subscription.of(Map.of("from", new String[] {"1"}), damaged), watch.follow(null),
                 TimeUnit.SECONDS.toNanos(60));
         assertThat(end(subscriber)).isEqualTo(SubscriptionEnd.Kind.DAMAGED);
@@ -191,7 +199,7 @@ class SubscriberTests {
         Subscribers subscribers = new Subscribers(log, watch, 1);
         assertThat(subscribers.enter()).isTrue();
         subscribers.start(subscriber);
-        subscribers.stop();
+        subscribers.close();
         assertThat(subscriber.awaitEnd(0)).isTrue();
         verify(socket).close(new CloseStatus(1_001, "this learner stops; connect again, or to another"));
         assertThat(subscribers.ended(SubscriptionEnd.Kind.SERVICE_STOPS)).isEqualTo(1);

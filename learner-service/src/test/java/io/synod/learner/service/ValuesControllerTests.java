@@ -21,6 +21,8 @@ import io.synod.learner.log.LogWatch;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.LearnerStore;
 import io.synod.learner.storage.RecordDamagedException;
+import io.synod.node.reading.Subscribers;
+import io.synod.node.reading.ValueJson;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
@@ -57,7 +59,7 @@ class ValuesControllerTests {
 
     @AfterEach
     void close() {
-        subscribers.stop();
+        subscribers.close();
     }
 
     @BeforeEach
@@ -180,17 +182,17 @@ class ValuesControllerTests {
         });
         early.perform(get("/api/values?log=0000000000000abc&wait=20000")).andExpect(status().isConflict());
         formed.join();
-        readers.stop();
+        readers.close();
     }
 
     @Test
     void l2MorePagesThanThereIsRoomForAreRefused() throws Exception {
         MockHttpServletRequest other = new MockHttpServletRequest();
-        assertThat(pages.enter(other)).isTrue();
+        assertThat(pages.roomOf(other).enter()).isTrue();
         mvc.perform(get("/api/values?from=5"))
                 .andExpect(status().isTooManyRequests())
                 .andExpect(jsonPath("$.type").value("urn:synod:problem:overloaded"));
-        pages.leave(other);
+        pages.roomOf(other).leave();
         for (int i = 0; i < 3; i++) {
             mvc.perform(get("/api/values?from=5")).andExpect(status().isOk());
         }
@@ -231,7 +233,7 @@ class ValuesControllerTests {
 
     @Test
     void aServiceThatEndsAnswersWhoWaitsAndSaysOfItsLearnerNothing() throws Exception {
-        Thread end = Thread.ofVirtual().start(subscribers::stop);
+        Thread end = Thread.ofVirtual().start(subscribers::close);
         mvc.perform(get("/api/values?from=13&wait=20000"))
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.values", hasSize(0)))

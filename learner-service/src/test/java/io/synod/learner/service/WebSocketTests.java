@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.Deliveries;
+import io.synod.node.reading.Subscribers;
+import io.synod.node.reading.SubscriptionEnd;
 import io.synod.protocol.LogId;
 import java.net.URI;
 import java.net.http.HttpClient;

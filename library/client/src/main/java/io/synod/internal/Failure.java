@@ -57,7 +57,7 @@ public sealed class Failure extends RuntimeException {
     /** Returns the failure that an outcome stands for; null if the value is in the log. */
     public static @Nullable Failure of(ValueOutcome outcome) {
         return switch (outcome) {
-            case ValueOutcome.Decided _ -> null;
+            case ValueOutcome.Decided unused -> null;
             case ValueOutcome.Refused refused -> new Refused(refused.reason(), explain(refused));
             case ValueOutcome.NodeFailed(String why) -> new OutcomeUnknown(why + "; the value may be in the log");
             case ValueOutcome.Unknown unknown ->

@@ -88,7 +88,7 @@ public final class Lease implements AutoCloseable {
         try {
             long sentIn = term.get();
             renewalNanos = now + TimeUnit.MILLISECONDS.toNanos(leaseMillis) / 6;
-            var _ = renewal.apply(leaseMillis).thenAccept(held -> renewed(held, now, sentIn));
+            var unused = renewal.apply(leaseMillis).thenAccept(held -> renewed(held, now, sentIn));
         } finally {
             sending.unlock();
         }

@@ -52,7 +52,8 @@ public final class Locks implements AutoCloseable {
     /** @param name names the set of locks in the log; every process that shares them gives the same */
     public Locks(Synod synod, String name) {
         replicated = synod.replicate(name, LockTable.class, new LocksInMemory(this::granted));
-        var _ = renewals.scheduleWithFixedDelay(this::renewAll, RENEWAL_MILLIS, RENEWAL_MILLIS, TimeUnit.MILLISECONDS);
+        var unused =
+                renewals.scheduleWithFixedDelay(this::renewAll, RENEWAL_MILLIS, RENEWAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     LockTable table() {
@@ -143,12 +144,12 @@ public final class Locks implements AutoCloseable {
     /** Takes back a question that may be in the log, so that others need not wait out its lease. */
     private void withdraw(String key, long number) {
         try {
-            var _ = replicated.async(table -> table.leave(key, process, number)).thenAccept(fence -> {
+            var unused = replicated.async(table -> table.leave(key, process, number)).thenAccept(fence -> {
                 if (fence != 0) {
-                    var _ = replicated.async(table -> table.release(key, fence));
+                    var unusedToo = replicated.async(table -> table.release(key, fence));
                 }
             });
-        } catch (SynodException _) {
+        } catch (SynodException ignored) {
             // The copy has stopped, which the caller is told; the lease runs out.
         }
     }
@@ -190,7 +191,7 @@ public final class Locks implements AutoCloseable {
     private static @Nullable Holder awaitTurn(CompletableFuture<Holder> turn, long nanos) throws InterruptedException {
         try {
             return turn.get(nanos, TimeUnit.NANOSECONDS);
-        } catch (TimeoutException _) {
+        } catch (TimeoutException ignored) {
             return null;
         } catch (ExecutionException e) {
             throw new SynodException(String.valueOf(e.getCause()), e);
@@ -208,7 +209,7 @@ public final class Locks implements AutoCloseable {
             return 0;
         }
         long now = System.nanoTime();
-        Seen last = seen.compute(key, (_, before) -> before != null && before.fence == holder.fence()
+        Seen last = seen.compute(key, (name, before) -> before != null && before.fence == holder.fence()
                 && before.renewals == holder.renewals() ? before : new Seen(holder.fence(), holder.renewals(), now));
         long left = last.sinceNanos + TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis()) - now;
         if (left > 0) {
@@ -233,7 +234,7 @@ public final class Locks implements AutoCloseable {
 
     void release(Lease lease) {
         held.remove(lease);
-        var _ = replicated.asyncWithNext(table -> table.release(lease.key(), lease.fencingNumber()));
+        var unused = replicated.asyncWithNext(table -> table.release(lease.key(), lease.fencingNumber()));
     }
 
     /** Lets go of all locks that were acquired here. */

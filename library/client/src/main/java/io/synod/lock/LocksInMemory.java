@@ -32,7 +32,7 @@ final class LocksInMemory implements LockTable {
 
     @Override
     public long acquire(String key, long process, long number, long leaseMillis, boolean waits) {
-        Lock lock = locks.computeIfAbsent(key, _ -> new Lock());
+        Lock lock = locks.computeIfAbsent(key, absent -> new Lock());
         if (lock.holder != null) {
             if (waits) {
                 lock.waiting.addLast(new Waiting(process, number, leaseMillis));

@@ -76,7 +76,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport {
             if (next != null) {
                 positions.put(key, next.toString());
             }
-        } catch (InterruptedException _) {
+        } catch (InterruptedException ignored) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
             logger.error(e, () -> "stopped reading the log for '" + key + "'; start this adapter again to go on");

@@ -3,25 +3,33 @@ package io.synod.spring;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.Synod;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /** Gives an application its connection to the cluster, and shows its state. */
 @AutoConfiguration
-@EnableConfigurationProperties(SynodProperties.class)
+@EnableConfigurationProperties({SynodProperties.class, SynodEmbeddedProperties.class})
 public class SynodAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    Synod synod(SynodProperties properties, Environment environment) {
-        return ClusterSettings.connect(properties, environment);
+    Synod synod(SynodProperties properties, SynodEmbeddedProperties embedded, Environment environment,
+            ObjectProvider<SynodConnectionDetails> details, ObjectProvider<SslBundles> bundles) {
+        SynodConnectionDetails given = details.getIfAvailable();
+        if (given != null) {
+            return ClusterSettings.connect(given);
+        }
+        ClusterSettings settings = new ClusterSettings(properties, environment);
+        return embedded.isSet() ? settings.embed(embedded, bundles.getIfAvailable()) : settings.connect();
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -51,7 +51,7 @@ public final class SynodLock implements DistributedLock {
                 try {
                     acquire(WITHOUT_END, timeToLive, renewed);
                     return;
-                } catch (InterruptedException _) {
+                } catch (InterruptedException ignored) {
                     interrupted = true;
                 }
             }
@@ -71,7 +71,7 @@ public final class SynodLock implements DistributedLock {
     public boolean tryLock() {
         try {
             return acquire(Duration.ZERO, lease, true);
-        } catch (InterruptedException _) {
+        } catch (InterruptedException ignored) {
             Thread.currentThread().interrupt();
             return false;
         }

@@ -38,7 +38,7 @@ public final class SynodLockRegistry implements RenewableLockRegistry<SynodLock>
         known.values().removeIf(reference -> reference.refersTo(null));
         while (true) {
             SynodLock lock = known.computeIfAbsent(name,
-                    _ -> new WeakReference<>(new SynodLock(locks, name, lease, held))).get();
+                    absent -> new WeakReference<>(new SynodLock(locks, name, lease, held))).get();
             if (lock != null) {
                 return lock;
             }

@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * How an application finds its cluster.
  *
- * @param clusterFile the file that describes the cluster, such as the one that {@code synod up} writes. Without it, the {@code paxos.} properties
+ * @param clusterFile the file that describes the cluster, such as the one that {@code synod up} writes. The next three win over its lines. Without it, the {@code paxos.} properties
  *     of the application do
  * @param http where nodes answer HTTP, such as {@code learner-0: 10.0.0.7:8800}; by default 1,000 above their UDP ports
  * @param tokenFile the file with the token to show to services over HTTP

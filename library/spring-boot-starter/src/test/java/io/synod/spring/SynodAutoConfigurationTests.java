@@ -1,11 +1,33 @@
 package io.synod.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.synod.Codec;
+import io.synod.Log;
+import io.synod.LogReader;
+import io.synod.Position;
+import io.synod.RefusedException;
 import io.synod.Synod;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -39,12 +61,82 @@ class SynodAutoConfigurationTests {
 
     @Test
     void beansOfSpringIntegrationAreMadeWhenTheyAreAskedFor() {
-        runner.run(context -> {
+        ApplicationContextRunner configured = runner.withPropertyValues("paxos.cluster.replicas=127.0.0.1:1");
+        configured.run(context -> {
             assertThat(context).getBeanNames(LockRegistry.class).hasSize(1);
             assertThat(context).getBeanNames(MetadataStore.class).containsExactly("metadataStore");
         });
-        runner.withClassLoader(new FilteredClassLoader(LockRegistry.class, HealthIndicator.class))
+        configured.withClassLoader(new FilteredClassLoader(LockRegistry.class, HealthIndicator.class))
                 .run(context -> assertThat(context).hasNotFailed().hasSingleBean(Synod.class)
                         .doesNotHaveBean(HealthIndicator.class));
+    }
+
+    @Test
+    void withNothingConfiguredTheStartNamesTheChoices() {
+        runner.run(context -> assertThat(
+                new SynodFailureAnalyzer().analyze(Objects.requireNonNull(context.getStartupFailure()))).isNotNull()
+                .extracting(FailureAnalysis::getDescription).asString()
+                .contains("synod.embedded.directory", "synod.embedded.in-memory", "synod.cluster-file"));
+    }
+
+    @Test
+    void anEmbeddedNodeKeepsItsLogFromOneStartToTheNext(@TempDir Path directory) {
+        List<Position> positions = new ArrayList<>();
+        for (int start = 0; start < 2; start++) {
+            runner.withPropertyValues("synod.embedded.directory=" + directory, "paxos.limits.value-bytes-max=5")
+                    .run(context -> {
+                        Log<String> log = context.getBean(Synod.class).log(Codec.TEXT);
+                        positions.add(log.append("hello").join());
+                        assertThatThrownBy(log.append("too long")::join).hasCauseInstanceOf(RefusedException.class);
+                    });
+        }
+        assertThat(positions.getFirst().isBefore(positions.getLast())).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"synod.embedded.in-memory=true, synod.cluster-file=a, set only one of the two",
+            "synod.embedded.in-memory=true, synod.embedded.directory=a, set either",
+            "synod.embedded.in-memory=true, synod.embedded.members=127.0.0.1:1, go together",
+            "synod.embedded.in-memory=true, synod.embedded.directroy=a, synod.embedded.directroy"})
+    void embeddedPropertiesThatDoNotFitAreRefused(String one, String other, String cause) {
+        runner.withPropertyValues(one, other)
+                .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining(cause));
+    }
+
+    @Test
+    void connectionDetailsWinOverProperties() {
+        runner.withPropertyValues("synod.embedded.in-memory=true").withBean(SynodConnectionDetails.class,
+                () -> new SynodConnectionDetails() {
+                    @Override
+                    public Path clusterFile() {
+                        return Path.of("of-the-details");
+                    }
+                }).run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("of-the-details"));
+    }
+
+    @Test
+    void tokenAndHttpAddressesCountBesideAClusterFile(@TempDir Path directory) throws IOException {
+        List<String> shown = new CopyOnWriteArrayList<>();
+        HttpServer learner = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        learner.createContext("/", exchange -> {
+            shown.add(exchange.getRequestHeaders().getFirst("Authorization"));
+            exchange.sendResponseHeaders(HttpURLConnection.HTTP_FORBIDDEN, -1);
+        });
+        learner.start();
+        Path file = Files.writeString(directory.resolve("cluster.properties"), "paxos.cluster.replicas=127.0.0.1:1");
+        ApplicationContextRunner withFile = runner.withPropertyValues("synod.cluster-file=" + file);
+        try {
+            withFile.withPropertyValues("synod.http.replica-0=127.0.0.1:" + learner.getAddress().getPort(),
+                    "synod.token-file=" + Files.writeString(directory.resolve("token"), "secret")).run(context -> {
+                        try (LogReader<String> reader = context.getBean(Synod.class).log(Codec.TEXT).readAll()) {
+                            assertThatThrownBy(() -> reader.poll(Duration.ofSeconds(20))).hasMessageContaining("403");
+                        }
+                    });
+        } finally {
+            learner.stop(0);
+        }
+        assertThat(shown).containsExactly("Bearer secret");
+        withFile.withPropertyValues("synod.ca-file=missing.pem")
+                .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("missing.pem"));
     }
 }

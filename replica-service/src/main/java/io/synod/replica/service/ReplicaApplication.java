@@ -12,12 +12,12 @@ import org.springframework.context.annotation.Import;
 
 /**
  * Starts the replica service: an acceptor, a proposer and a learner under one id, which are one node with one loop and one
- * UDP port. The type of a message chooses the role, and what one says to another stays inside.
+ * UDP port. The type of a message chooses the role, and what one says to another stays inside. A client beside that node takes values.
  */
 @SpringBootConfiguration
 @EnableAutoConfiguration
 @Import({NodeConfiguration.class, AcceptorConfiguration.class, ProposerConfiguration.class,
-        LearnerConfiguration.class, ConsoleConfiguration.class})
+        LearnerConfiguration.class, ConsoleConfiguration.class, ReplicaClientConfiguration.class})
 public class ReplicaApplication {
 
     public static void main(String[] args) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.synod.acceptor.AcceptorView;
 import io.synod.learner.LearnerView;
 import io.synod.node.ServerNode;
+import io.synod.node.report.NodeReport;
 import io.synod.node.status.NodeViews;
 import io.synod.node.status.StoreProbe;
 import io.synod.observability.PaxosEndpoint;
@@ -20,10 +21,14 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -103,10 +108,10 @@ class ReplicaApplicationTests {
     void aReplicaIsOneNodeWithThreeRolesOnOneLoop() {
         ConfigurableApplicationContext replica = RUNNING.getFirst();
         assertThat(replica.getBeansOfType(EventLoop.class)).hasSize(1);
-        PaxosEndpoint.NodeDescriptor shown = replica.getBean(PaxosEndpoint.class).paxos();
+        NodeReport.Descriptor shown = replica.getBean(PaxosEndpoint.class).paxos().report();
         assertThat(shown.node().name()).isEqualTo("replica-0");
-        assertThat(shown.peers()).extracting(PaxosEndpoint.PeerInfo::node).containsExactly("replica-1", "replica-2");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(replica.getBean(PaxosEndpoint.class).paxos().roles())
+        assertThat(shown.peers()).extracting(NodeReport.PeerInfo::node).containsExactly("replica-1", "replica-2");
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(replica.getBean(PaxosEndpoint.class).paxos().report().roles())
                 .containsOnlyKeys("acceptor", "proposer", "learner"));
     }
 
@@ -133,6 +138,36 @@ class ReplicaApplicationTests {
         } finally {
             FAULTY.damage = null;
             FAULTY.failure = null;
+        }
+    }
+
+    @Test
+    void eachReplicaTakesValuesByPostAndByWebSocket() throws Exception {
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            for (ConfigurableApplicationContext replica : RUNNING) {
+                String address = "127.0.0.1:" + replica.getEnvironment().getProperty("local.server.port");
+                HttpResponse<String> posted = client.send(
+                        HttpRequest.newBuilder(URI.create("http://" + address + "/api/values"))
+                                .POST(HttpRequest.BodyPublishers.ofString("posted at " + address)).build(),
+                        HttpResponse.BodyHandlers.ofString());
+                assertThat(posted.statusCode()).as(posted.body()).isEqualTo(201);
+
+                CompletableFuture<String> outcome = new CompletableFuture<>();
+                WebSocket socket = client.newWebSocketBuilder()
+                        .buildAsync(URI.create("ws://" + address + "/ws/submit"), new WebSocket.Listener() {
+                            @Override
+                            public CompletionStage<?> onText(WebSocket from, CharSequence text, boolean last) {
+                                outcome.complete(text.toString());
+                                return outcome;
+                            }
+                        }).join();
+                String sent = "sent at " + address + ".".repeat(20_000);
+                socket.sendText("{\"number\":1,\"values\":[\"" + sent + "\"]}", true).join();
+                assertThat(outcome.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).contains("\"instance\":");
+                socket.abort();
+                await().atMost(PATIENCE).untilAsserted(
+                        () -> assertThat(get("/api/values").body()).contains("posted at " + address, sent));
+            }
         }
     }
 

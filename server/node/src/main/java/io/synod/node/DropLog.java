@@ -1,16 +1,15 @@
 package io.synod.node;
 
+import io.synod.logging.Logger;
 import io.synod.protocol.codec.RejectReason;
 import io.synod.runtime.Node;
+import io.synod.runtime.PeriodicTask;
 import io.synod.udp.UdpEndpoint;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs how many datagrams were rejected for each reason, how many the system dropped, and that a flood began, each at
@@ -21,8 +20,8 @@ final class DropLog implements AutoCloseable {
 
     static final long LINE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private static final Logger log = LoggerFactory.getLogger(DropLog.class);
-    private static final long LOOK_SECONDS = 5;
+    private static final Logger log = Logger.of(DropLog.class);
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
 
     private static final class Told {
         long count;
@@ -32,11 +31,7 @@ final class DropLog implements AutoCloseable {
     private final Node node;
     private final UdpEndpoint endpoint;
     private final Map<String, Told> told = new TreeMap<>();
-    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "paxos-drop-log");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final PeriodicTask looks = new PeriodicTask("paxos-drop-log");
 
     DropLog(Node node, UdpEndpoint endpoint) {
         this.node = node;
@@ -44,13 +39,12 @@ final class DropLog implements AutoCloseable {
     }
 
     void start() {
-        var _ = executor.scheduleWithFixedDelay(
-                () -> look(System.nanoTime()), LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        looks.start(() -> look(System.nanoTime()), BETWEEN_LOOKS, BETWEEN_LOOKS);
     }
 
     @Override
     public void close() {
-        executor.shutdownNow();
+        looks.close();
     }
 
     /** Writes a line for each counter that has grown since its last line, if that line is at least a minute old. */

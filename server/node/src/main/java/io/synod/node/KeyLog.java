@@ -1,14 +1,13 @@
 package io.synod.node;
 
 import io.synod.cluster.KeyFollower;
+import io.synod.logging.Logger;
 import io.synod.protocol.seal.KeyRing;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs that the key file has changed, or why the file cannot be used. */
 final class KeyLog implements KeyFollower.Listener {
 
-    private static final Logger log = LoggerFactory.getLogger(KeyLog.class);
+    private static final Logger log = Logger.of(KeyLog.class);
 
     @Override
     public void changed(KeyRing ring) {

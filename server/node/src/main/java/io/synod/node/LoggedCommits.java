@@ -1,13 +1,12 @@
 package io.synod.node;
 
+import io.synod.logging.Logger;
 import io.synod.runtime.CommitReports;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes to the log why a commit failed, which happens at most once to a node, and passes every report on. */
 final class LoggedCommits implements CommitReports {
 
-    private static final Logger log = LoggerFactory.getLogger(LoggedCommits.class);
+    private static final Logger log = Logger.of(LoggedCommits.class);
 
     private final CommitReports reports;
 

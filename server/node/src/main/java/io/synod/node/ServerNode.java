@@ -10,6 +10,7 @@ import io.synod.cluster.KeySource;
 import io.synod.cluster.PropertyValues;
 import io.synod.cluster.ServiceCalls;
 import io.synod.cluster.SpokenLevels;
+import io.synod.logging.Logger;
 import io.synod.node.acceptor.AcceptorPart;
 import io.synod.node.client.ClientPart;
 import io.synod.node.learner.LearnerPart;
@@ -17,10 +18,12 @@ import io.synod.node.part.HttpTokens;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.part.NodeIdentity;
+import io.synod.node.part.Placement;
 import io.synod.node.part.RolePart;
 import io.synod.node.proposer.ProposerPart;
 import io.synod.node.status.NodeViews;
 import io.synod.node.status.RoleProbe;
+import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.role.Role;
 import io.synod.runtime.EventLoop;
@@ -30,6 +33,7 @@ import io.synod.runtime.NodeSettings;
 import io.synod.runtime.OutputSink;
 import io.synod.runtime.StorageEngine;
 import io.synod.runtime.StoreUnusableException;
+import io.synod.runtime.Transport;
 import io.synod.udp.NameResolver;
 import io.synod.udp.PeerDirectory;
 import io.synod.udp.UdpBindException;
@@ -45,8 +49,6 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A node with the roles that its properties name: its stores, its socket and its loop. It needs no framework and opens no HTTP
@@ -62,7 +64,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ServerNode implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger(ServerNode.class);
+    private static final Logger log = Logger.of(ServerNode.class);
 
     /** A node must know every client that its acceptor sends to, and also the clients that only submit or ask. */
     private static final int CLIENTS_PER_REGISTERED = 4;
@@ -70,6 +72,7 @@ public final class ServerNode implements AutoCloseable {
 
     private final NodeCore core;
     private final UdpTransport transport;
+    private final Placement placement;
     private final StorageEngine storage;
     private final List<RolePart> parts = new ArrayList<>();
     private final NodeViews views;
@@ -79,9 +82,10 @@ public final class ServerNode implements AutoCloseable {
     /** Whether this class runs the loop, and so must wait for its end. */
     private volatile boolean runsLoop;
 
-    private ServerNode(NodeDescription description, UdpTransport transport, ServiceCalls calls, Deque<Runnable> stores)
-            throws IOException {
+    private ServerNode(NodeDescription description, UdpTransport transport, Placement placement, ServiceCalls calls,
+            Deque<Runnable> stores) throws IOException {
         this.transport = transport;
+        this.placement = placement;
         this.stores = stores;
         NodeIdentity identity = new NodeIdentity(description);
 
@@ -96,10 +100,13 @@ public final class ServerNode implements AutoCloseable {
         this.storage = acceptor == null ? new MemoryStorage() : acceptor.store();
 
         List<OutputSink> sinks = new ArrayList<>();
+        Transport carrier = description.role() == NodeType.REPLICA
+                ? placement.host().attach(identity.nodeId(), placement.hasSockets() ? transport : null)
+                : transport;
         Node node = new Node(settings(description, identity), roles, storage,
-                output -> sinks.forEach(sink -> sink.accept(output)), transport, identity.secureRandom());
+                output -> sinks.forEach(sink -> sink.accept(output)), carrier, identity.secureRandom());
         EventLoop loop =
-                new EventLoop(node, transport, System::nanoTime, description.properties().get(MAILBOX_TASKS_MAX));
+                new EventLoop(node, carrier, System::nanoTime, description.properties().get(MAILBOX_TASKS_MAX));
         storage.attach(new LoggedCommits(loop));
         transport.peers().setSilence(peer -> node.silentNanos(peer, System.nanoTime()));
         this.core = new NodeCore(description, identity, node, loop,
@@ -115,7 +122,7 @@ public final class ServerNode implements AutoCloseable {
             parts.add(new LearnerPart(core, learner, calls));
         }
         if (client != null) {
-            parts.add(new ClientPart(core, client));
+            parts.add(new ClientPart(description, loop, client));
         }
         parts.forEach(part -> sinks.add(part.outputs()));
         this.views = new NodeViews(loop, node, parts.stream().<RoleProbe<?>>map(RolePart::probe).toList());
@@ -137,17 +144,36 @@ public final class ServerNode implements AutoCloseable {
         if (bundle != null) {
             throw HTTP_BUNDLE.refuse(bundle, "only a service has SSL bundles");
         }
-        ServerNode node = open(description, new UdpTransport(new UdpEndpoint(description.udp()), peers(description)),
+        return start(description, Placement.withSockets(),
                 new ServiceCalls(HttpTokens.ownFile(description.properties()), null));
+    }
+
+    /**
+     * As {@link #start(Map)}, in any place. Only a replica can do without a socket.
+     *
+     * @param calls how the node calls other learners
+     */
+    public static ServerNode start(NodeDescription description, Placement placement, ServiceCalls calls) {
+        UdpTransport transport = new UdpTransport(new UdpEndpoint(description.udp()), peers(description));
+        ServerNode node = null;
         try {
+            // The socket comes first, so that a start under a wrong id leaves no stores of that id behind.
+            if (placement.hasSockets()) {
+                transport.endpoint().open();
+            }
+            node = open(description, transport, placement, calls);
             node.loop().start("paxos-loop");
             node.runsLoop = true;
-        } catch (IOException e) {
-            node.close();
-            throw new UdpBindException(description.udp().bind(), e);
+            node.loopStarted();
+            return node;
+        } catch (IOException | RuntimeException e) {
+            if (node != null) {
+                node.close();
+            }
+            transport.close();
+            throw e instanceof IOException failure ? new UdpBindException(description.udp().bind(), failure)
+                    : (RuntimeException) e;
         }
-        node.loopStarted();
-        return node;
     }
 
     /**
@@ -159,9 +185,14 @@ public final class ServerNode implements AutoCloseable {
      * @throws StoreUnusableException if a store is in use, damaged, or another node's
      */
     public static ServerNode open(NodeDescription description, UdpTransport transport, ServiceCalls calls) {
+        return open(description, transport, Placement.withSockets(), calls);
+    }
+
+    private static ServerNode open(NodeDescription description, UdpTransport transport, Placement placement,
+            ServiceCalls calls) {
         Deque<Runnable> stores = new ArrayDeque<>();
         try {
-            return new ServerNode(description, transport, calls, stores);
+            return new ServerNode(description, transport, placement, calls, stores);
         } catch (IOException e) {
             stores.forEach(Runnable::run);
             throw new StoreUnusableException("the store in " + description.learnerDirectory() + " cannot be used: " + e,
@@ -205,11 +236,13 @@ public final class ServerNode implements AutoCloseable {
                         core.description().udp().bind(), failure);
             }
         });
-        transport.peers().start();
-        dropLog.start();
         core.keys().start();
         parts.forEach(RolePart::start);
-        StartLog.write(core, transport);
+        if (placement.hasSockets()) {
+            transport.peers().start();
+            dropLog.start();
+            StartLog.write(core, transport);
+        }
     }
 
     /**
@@ -234,10 +267,11 @@ public final class ServerNode implements AutoCloseable {
             if (runsLoop && !loop().awaitEnd(TimeUnit.SECONDS.toNanos(STOP_SECONDS_MAX))) {
                 log.warn("The loop did not stop within {} s; the socket is closed under it", STOP_SECONDS_MAX);
             }
-        } catch (InterruptedException _) {
+        } catch (InterruptedException ignored) {
             Thread.currentThread().interrupt();
         }
         transport.close();
+        loop().awaitThreads();
         while (!stores.isEmpty()) {
             stores.pop().run();
         }
@@ -266,6 +300,11 @@ public final class ServerNode implements AutoCloseable {
     private <P extends RolePart> P part(Class<P> type) {
         return parts.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow(
                 () -> new IllegalStateException(core.identity().nodeId() + " has no " + type.getSimpleName()));
+    }
+
+    /** Where the node is, and so where clients of this process that reach a replica in memory must be. */
+    public Placement placement() {
+        return placement;
     }
 
     public NodeCore core() {

@@ -1,5 +1,6 @@
 package io.synod.node;
 
+import io.synod.logging.Logger;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.part.NodeIdentity;
@@ -8,13 +9,11 @@ import io.synod.protocol.seal.KeyRing;
 import io.synod.udp.PeerDirectory;
 import io.synod.udp.UdpEndpoint;
 import io.synod.udp.UdpTransport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs the identity of a node that has just started, and any problems with its socket, keys or peers. */
 final class StartLog {
 
-    private static final Logger log = LoggerFactory.getLogger(StartLog.class);
+    private static final Logger log = Logger.of(StartLog.class);
 
     private StartLog() {}
 

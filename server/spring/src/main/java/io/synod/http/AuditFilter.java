@@ -1,5 +1,6 @@
 package io.synod.http;
 
+import io.synod.node.access.HttpRights;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
 import jakarta.servlet.FilterChain;

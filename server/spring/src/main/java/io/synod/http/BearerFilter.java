@@ -1,5 +1,8 @@
 package io.synod.http;
 
+import io.synod.node.access.Caller;
+import io.synod.node.access.FailedTries;
+import io.synod.node.access.TokenRegistry;
 import io.synod.node.problem.ProblemType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -67,7 +70,7 @@ final class BearerFilter extends OncePerRequestFilter {
                                     + " s; POST /api/tickets gives another");
             return;
         }
-        caller.made(request);
+        Callers.note(caller, request);
         SecurityContext context = SecurityContextHolder.createEmptyContext();
         context.setAuthentication(new PreAuthenticatedAuthenticationToken(caller, "",
                 AuthorityUtils.createAuthorityList("ROLE_" + caller.role().label())));

@@ -1,12 +1,13 @@
 package io.synod.http;
 
+import io.synod.node.access.HostNames;
+import io.synod.node.access.HttpRights;
 import io.synod.node.problem.ProblemType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;
@@ -71,7 +72,7 @@ final class HttpGuardFilter extends OncePerRequestFilter {
         response.setHeader("Cross-Origin-Resource-Policy", "same-origin");
         response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
         String host = request.getServerName();
-        if (checkHost && !isNobodyElses(host) && !allowedHosts.contains(host.toLowerCase(Locale.ROOT))) {
+        if (checkHost && !HostNames.isNobodyElses(host) && !allowedHosts.contains(host.toLowerCase(Locale.ROOT))) {
             refusals.refuse(request, response, HttpStatus.FORBIDDEN, ProblemType.FOREIGN_HOST,
                     "this service is not called '" + host
                             + "': call it by localhost, by a number or by a name without a dot;"
@@ -100,21 +101,6 @@ final class HttpGuardFilter extends OncePerRequestFilter {
     private static boolean isOwn(HttpServletRequest request) {
         try {
             return WebUtils.isSameOrigin(new ServletServerHttpRequest(request));
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
-    }
-
-    /** Whether no site can have pages under this name: it is a number, or stands in no public directory of names. */
-    private static boolean isNobodyElses(String host) {
-        String name = host.toLowerCase(Locale.ROOT);
-        if (!name.contains(".") && !name.contains(":") || name.endsWith(".localhost")) {
-            return true;
-        }
-        try {
-            InetAddress.ofLiteral(
-                    name.startsWith("[") && name.endsWith("]") ? name.substring(1, name.length() - 1) : name);
-            return true;
         } catch (IllegalArgumentException e) {
             return false;
         }

@@ -1,6 +1,8 @@
 package io.synod.http;
 
 import io.synod.cluster.HttpRole;
+import io.synod.node.access.Caller;
+import io.synod.node.access.HttpRights;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,7 @@ final class HttpRightsManager implements AuthorizationManager<HttpServletRequest
         if (needed == null) {
             return new AuthorizationDecision(true);
         }
-        Caller caller = Caller.of(request);
+        Caller caller = Callers.of(request);
         if (caller == null) {
             throw new AuthenticationCredentialsNotFoundException("no token");
         }

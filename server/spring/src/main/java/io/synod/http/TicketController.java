@@ -27,6 +27,6 @@ public final class TicketController {
     @PostMapping("/api/tickets")
     @ResponseStatus(HttpStatus.CREATED)
     Ticket ticket(HttpServletRequest request) {
-        return new Ticket(tickets.give(Caller.of(request)), Tickets.SECONDS);
+        return new Ticket(tickets.give(Callers.of(request)), Tickets.SECONDS);
     }
 }

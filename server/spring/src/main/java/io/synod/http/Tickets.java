@@ -1,6 +1,7 @@
 package io.synod.http;
 
 import io.synod.cluster.HttpToken;
+import io.synod.node.access.Caller;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;

@@ -2,6 +2,9 @@ package io.synod.http;
 
 import io.synod.cluster.HttpRole;
 import io.synod.cluster.PropertyValues;
+import io.synod.node.access.Caller;
+import io.synod.node.access.FailedTries;
+import io.synod.node.access.TokenRegistry;
 import io.synod.node.problem.ProblemType;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
@@ -73,7 +76,7 @@ class TokenSecurityConfiguration {
         filter.setAccessDeniedHandler((request, response, _) -> {
             HttpRole needed = HttpRightsManager.needed(request);
             String role = needed == null ? "reader" : needed.label();
-            Caller caller = Caller.of(request);
+            Caller caller = Callers.of(request);
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE,
                     "Bearer realm=\"synod\", error=\"insufficient_scope\", scope=\"" + role + "\"");
             refusals.refuse(request, response, HttpStatus.FORBIDDEN, ProblemType.ROLE_TOO_SMALL,

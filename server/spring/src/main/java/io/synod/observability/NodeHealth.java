@@ -1,6 +1,7 @@
 package io.synod.observability;
 
 import io.synod.cluster.KeyFollower;
+import io.synod.node.report.NodeReport;
 import io.synod.node.status.Condition;
 import io.synod.node.status.DatagramAccess;
 import io.synod.node.status.NodeViews;
@@ -28,9 +29,6 @@ import org.springframework.boot.health.contributor.Status;
  */
 public final class NodeHealth {
 
-    /** A loop that is well comes round about every second; one that has not for this long is stuck. */
-    static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
-
     /** The role continues, without some of what it had stored. */
     public static final Status DAMAGED = new Status("DAMAGED");
 
@@ -42,7 +40,7 @@ public final class NodeHealth {
             case NEW -> Health.unknown().withDetail("reason", "not started yet").build();
             case RUNNING -> {
                 long sinceNanos = loop.sinceLastRoundNanos();
-                yield sinceNanos < STUCK_NANOS
+                yield sinceNanos < NodeReport.STUCK_NANOS
                         ? Health.up().withDetail("rounds", loop.rounds()).build()
                         : Health.down().withDetail("reason", "the loop has not come round for "
                                 + TimeUnit.NANOSECONDS.toMillis(sinceNanos) + " ms").build();

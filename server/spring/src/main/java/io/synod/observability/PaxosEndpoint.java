@@ -1,157 +1,29 @@
 package io.synod.observability;
 
-import io.synod.cluster.KeyFollower;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.synod.node.part.NodeCore;
-import io.synod.node.part.NodeDescription;
+import io.synod.node.report.NodeReport;
 import io.synod.node.status.NodeViews;
-import io.synod.protocol.Levels;
-import io.synod.protocol.Quorums;
-import io.synod.protocol.codec.RejectReason;
-import io.synod.protocol.membership.Member;
-import io.synod.protocol.membership.Membership;
-import io.synod.protocol.seal.KeyRing;
-import io.synod.protocol.seal.SealKey;
-import io.synod.runtime.EventLoop;
-import io.synod.runtime.Node;
-import io.synod.udp.PeerDirectory;
-import io.synod.udp.UdpEndpoint;
 import io.synod.udp.UdpTransport;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
-/** {@code GET /actuator/paxos}: who this node is, how its loop and socket do, whom it knows, and each role's view. */
+/** {@code GET /actuator/paxos} ({@link NodeReport}). */
 @Endpoint(id = "paxos")
 public final class PaxosEndpoint {
 
-    /** All that is shown. As the body of an operation it is written by the endpoints' mapper. */
-    public record NodeDescriptor(NodeInfo node, ClusterInfo cluster, LoopInfo loop, TransportInfo transport,
-            List<PeerInfo> peers, @Nullable Long viewAgeMillis, Map<String, Object> roles)
-            implements OperationResponseBody {}
+    /** Only as the body of an operation is the report written by the endpoints' mapper. */
+    public record Body(@JsonValue NodeReport.Descriptor report) implements OperationResponseBody {}
 
-    /** Who this node is; the incarnation in hexadecimal, and the protocol levels that it speaks. */
-    public record NodeInfo(String role, int id, String name, String incarnation, Levels levels) {}
-
-    /**
-     * Who belongs to the cluster, as far as the node knows, and at which protocol level they speak. {@code olderClients}
-     * are the addresses of running clients that do not speak the node's highest level.
-     */
-    public record ClusterInfo(String name, int acceptors, int proposers, int learners, boolean replicas,
-            Quorums quorums, int trimQuorum, int trimMin, MembersInfo members, int level, List<String> olderClients) {}
-
-    /** The ids of the members; {@code number} counts the memberships of the log, and is 0 before one is known. */
-    public record MembersInfo(int number, List<Integer> acceptors, List<Integer> proposers, List<Integer> learners) {}
-
-    public record LoopInfo(String state, @Nullable String failure, @Nullable String storageFailure, long rounds,
-            int mailboxTasks, long commits, long waitingMessages, long waitingBytes) {}
-
-    public record TransportInfo(@Nullable String address, int datagramBytesMax, int receiveBufferBytes,
-            int sendBufferBytes, long received, long sent, @Nullable Long droppedBySystem, int lanes, long oversize,
-            long sendDropped, long sendErrors, long unresolved, @Nullable String lastError,
-            Map<String, Long> rejected, KeyInfo keys, String path) {}
-
-    /**
-     * The ids of the keys that datagrams are sealed with: {@code sending} is 0 for plain text, {@code accepted} all that are
-     * opened, {@code underOther} how many datagrams were acted on that were sealed with another than {@code sending}.
-     */
-    public record KeyInfo(int sending, List<Integer> accepted, long underOther, @Nullable String problem) {}
-
-    /** A configured node; {@code silentMillis} is null before anything came from it, {@code keyId} is 0 for plain text. */
-    public record PeerInfo(String node, String configured, @Nullable String address, @Nullable String problem,
-            @Nullable Long silentMillis, int keyId) {}
-
-    private final NodeDescription description;
-    private final Node node;
-    private final EventLoop loop;
-    private final UdpEndpoint endpoint;
-    private final PeerDirectory peers;
-    private final NodeViews views;
-    private final KeyFollower keys;
+    private final NodeReport report;
 
     public PaxosEndpoint(NodeCore core, UdpTransport transport, NodeViews views) {
-        this.description = core.description();
-        this.node = core.node();
-        this.loop = core.loop();
-        this.endpoint = transport.endpoint();
-        this.peers = transport.peers();
-        this.views = views;
-        this.keys = core.keys();
+        this.report = new NodeReport(core, transport, views);
     }
 
     @ReadOperation
-    public NodeDescriptor paxos() {
-        NodeViews.Views current = views.current();
-        Map<String, Object> roles = new LinkedHashMap<>();
-        if (current != null) {
-            current.roles().forEach((role, view) -> roles.put(role.name().toLowerCase(Locale.ROOT), view));
-        }
-        return new NodeDescriptor(nodeInfo(), clusterInfo(current), loopInfo(current), transportInfo(),
-                peers.peers().stream().filter(peer -> !peer.node().equals(node.settings().nodeId())).map(this::peerInfo)
-                        .toList(),
-                current == null ? null : TimeUnit.NANOSECONDS.toMillis(current.ageNanos()), roles);
-    }
-
-    private NodeInfo nodeInfo() {
-        return new NodeInfo(description.role().label(), description.id(), node.settings().nodeId().toString(),
-                Long.toHexString(node.settings().incarnation()), node.settings().levels());
-    }
-
-    private ClusterInfo clusterInfo(NodeViews.@Nullable Views current) {
-        Membership now = node.memberships().newest();
-        return new ClusterInfo(description.cluster().name(), now.acceptors().size(), now.proposers().size(),
-                now.learners().size(), now.replicas(), now.quorums(),
-                now.number() == 0 ? description.trimQuorum() : now.trimQuorum(), description.trimMin(),
-                new MembersInfo(now.number(), ids(now.acceptors()), ids(now.proposers()), ids(now.learners())),
-                now.level(), current == null ? List.of() : current.olderClients());
-    }
-
-    private static List<Integer> ids(List<Member> members) {
-        return members.stream().map(Member::id).toList();
-    }
-
-    private LoopInfo loopInfo(NodeViews.@Nullable Views current) {
-        Throwable failure = loop.failure();
-        return new LoopInfo(loop.state().name().toLowerCase(Locale.ROOT), failure == null ? null : failure.toString(),
-                current == null ? null : current.storageFailure(), loop.rounds(), loop.mailboxTasks(),
-                node.counters().commits(), node.counters().waitingMessages(), node.counters().waitingBytes());
-    }
-
-    private TransportInfo transportInfo() {
-        Map<String, Long> rejected = new TreeMap<>();
-        for (RejectReason reason : RejectReason.values()) {
-            long count = node.counters().rejected(reason);
-            if (count > 0) {
-                rejected.put(reason.tag(), count);
-            }
-        }
-        var counters = endpoint.counters();
-        var drops = endpoint.kernelDrops();
-        return new TransportInfo(endpoint.isOpen() ? endpoint.localAddress().toString() : null,
-                description.datagramBytesMax(), endpoint.receiveBufferBytesGranted(),
-                endpoint.sendBufferBytesGranted(), counters.received(), counters.sent(),
-                drops.isPresent() ? drops.getAsLong() : null, endpoint.sourceSockets(), counters.oversize(),
-                counters.sendDropped(), counters.sendErrors(), counters.unresolved(), endpoint.lastError(), rejected,
-                keyInfo(), endpoint.path());
-    }
-
-    private KeyInfo keyInfo() {
-        KeyRing ring = keys.ring();
-        return new KeyInfo(keys.sendingId(), ring == null ? List.of() : ring.keys().stream().map(SealKey::id).toList(),
-                node.counters().underOtherKey(), keys.problem());
-    }
-
-    private PeerInfo peerInfo(PeerDirectory.Peer peer) {
-        long silentNanos = node.silentNanos(peer.node(), System.nanoTime());
-        return new PeerInfo(peer.node().toString(), peer.configured().toString(),
-                peer.address() == null ? null : peer.address().toString(), peer.problem(),
-                silentNanos == Long.MAX_VALUE ? null : TimeUnit.NANOSECONDS.toMillis(silentNanos),
-                node.keyIdOf(peer.node()));
+    public Body paxos() {
+        return new Body(report.describe());
     }
 }

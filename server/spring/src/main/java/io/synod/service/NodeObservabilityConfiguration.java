@@ -4,14 +4,15 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.synod.node.ServerNode;
 import io.synod.node.part.NodeDescription;
+import io.synod.node.report.NodeJson;
 import io.synod.node.status.DatagramAccess;
 import io.synod.node.status.StoreProbe;
-import io.synod.observability.IdsAsText;
 import io.synod.observability.NodeHealth;
 import io.synod.observability.NodeMetrics;
 import io.synod.observability.PaxosEndpoint;
 import io.synod.runtime.EventLoop;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.endpoint.jackson.EndpointJsonMapper;
 import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
@@ -70,8 +71,8 @@ class NodeObservabilityConfiguration {
     }
 
     @Bean
-    IdsAsText idsAsText() {
-        return new IdsAsText();
+    EndpointJsonMapper endpointJsonMapper() {
+        return () -> NodeJson.VIEWS;
     }
 
     @Bean

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.cluster.HttpRole;
 import io.synod.node.Logged;
+import io.synod.node.access.AuditTrail;
+import io.synod.node.access.Caller;
+import io.synod.node.access.FailedTries;
+import io.synod.node.access.HttpRights;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -174,9 +178,9 @@ class GuardTests {
         MockHttpServletRequest request = new MockHttpServletRequest("POST", "/actuator/trim\r\nx=\"1\"");
         request.setQueryString("ticket=secret");
         request.addHeader("Authorization", "Bearer secret");
-        new Caller("ops", HttpRole.OPERATOR).made(request);
+        Callers.note(new Caller("ops", HttpRole.OPERATOR), request);
         request.setAttribute("synod.audit.what", "instance=100");
-        try (Logged logged = new Logged(AuditLog.NAME)) {
+        try (Logged logged = new Logged(AuditTrail.NAME)) {
             new AuditLog(nanos::get).call(request, 200, 12);
             assertThat(logged.lines()).containsExactly("event=call who=ops role=operator from=127.0.0.1 method=POST"
                     + " path=/actuator/trim??x=?1? what=\"instance=100\" status=200 millis=12");
@@ -187,11 +191,11 @@ class GuardTests {
     void l2RefusedCallsAreWrittenAFewASecondAndTheNextLineSaysHowManyWereNot() {
         AuditLog log = new AuditLog(nanos::get);
         MockHttpServletRequest request = new MockHttpServletRequest("POST", "/api/values");
-        try (Logged logged = new Logged(AuditLog.NAME)) {
-            for (int i = 0; i < AuditLog.REFUSED_MAX + 7; i++) {
+        try (Logged logged = new Logged(AuditTrail.NAME)) {
+            for (int i = 0; i < AuditTrail.REFUSED_MAX + 7; i++) {
                 log.refused(request, 401);
             }
-            assertThat(logged.lines()).hasSize(AuditLog.REFUSED_MAX);
+            assertThat(logged.lines()).hasSize(AuditTrail.REFUSED_MAX);
             later(1_000);
             log.refused(request, 401);
             assertThat(logged.lines().getLast()).isEqualTo("event=refused who=anonymous role=none from=127.0.0.1"

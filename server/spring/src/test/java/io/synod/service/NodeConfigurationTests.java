@@ -12,6 +12,7 @@ import io.synod.acceptor.AcceptorView;
 import io.synod.node.Logged;
 import io.synod.node.LoneNode;
 import io.synod.node.ServerNode;
+import io.synod.node.report.NodeReport;
 import io.synod.node.status.Condition;
 import io.synod.node.status.NodeViews;
 import io.synod.node.status.RoleProbe;
@@ -113,7 +114,7 @@ class NodeConfigurationTests {
     void theEndpointShowsViewsTakenOnTheLoopsThread() {
         runner.run(context -> {
             int _ = context.getBean(EventLoop.class).call((_, _) -> 1, TimeUnit.SECONDS.toNanos(10));
-            PaxosEndpoint.NodeDescriptor shown = context.getBean(PaxosEndpoint.class).paxos();
+            NodeReport.Descriptor shown = context.getBean(PaxosEndpoint.class).paxos().report();
             assertThat(shown.node().name()).isEqualTo("acceptor-0");
             assertThat(shown.loop().state()).isEqualTo("running");
             assertThat(shown.roles().get("acceptor")).isInstanceOf(AcceptorView.class);
@@ -222,7 +223,8 @@ class NodeConfigurationTests {
             assertThat(health(transport).getDetails()).containsEntry("datagrams", "sealed with cluster key 2");
             Files.writeString(file, KeyRing.of(two).text());
             await(() -> !health(transport).getDetails().containsKey("keys.problem"));
-            assertThat(context.getBean(PaxosEndpoint.class).paxos().transport().keys().accepted()).containsExactly(2);
+            assertThat(context.getBean(PaxosEndpoint.class).paxos().report().transport().keys().accepted())
+                    .containsExactly(2);
         });
         assertThat(logged.text()).contains("sealed with cluster key 2 from now on")
                 .doesNotContain(one.text().split(" ")[2])

@@ -59,7 +59,7 @@ public final class CommitMarks {
             InFile inFile = new InFile(path);
             try (InputStream in = Files.newInputStream(path)) {
                 read(in, chunk, tag, inFile);
-            } catch (NoSuchFileException _) {
+            } catch (NoSuchFileException ignored) {
                 // Only the engine writes here, and it is not open yet, so no file may vanish.
                 throw new IOException(path + " vanished while it was looked at");
             }

@@ -8,7 +8,7 @@ import java.util.function.LongConsumer;
  */
 public final class CommitTimes implements LongConsumer {
 
-    private volatile LongConsumer listener = _ -> {};
+    private volatile LongConsumer listener = nanos -> {};
 
     /** From now on the listener is given the nanoseconds that each commit took, on the thread that commits. */
     public void listen(LongConsumer newListener) {

@@ -1,12 +1,10 @@
 package io.synod.storage;
 
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import io.synod.logging.Logger;
+import io.synod.runtime.PeriodicTask;
+import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Polls the free space on a store's disk, and tells a role when the space becomes too small and when it is enough
@@ -14,16 +12,15 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiskWatch implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger(DiskWatch.class);
-    private static final long INTERVAL_MILLIS = 500;
+    private static final Logger log = Logger.of(DiskWatch.class);
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
     private final String property;
     private final String consequence;
     private final LongSupplier freeBytes;
     private final long freeBytesMin;
     private final Predicate<Boolean> tell;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("paxos-disk-watch").daemon().factory());
+    private final PeriodicTask timer = new PeriodicTask("paxos-disk-watch");
     private boolean nearlyFull;
 
     /**
@@ -62,12 +59,12 @@ public final class DiskWatch implements AutoCloseable {
     /** Starts the checks, unless the store writes nothing. */
     public void start() {
         if (freeBytes.getAsLong() != Long.MAX_VALUE) {
-            var _ = timer.scheduleWithFixedDelay(this::look, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+            timer.start(this::look, Duration.ZERO, BETWEEN_LOOKS);
         }
     }
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        timer.close();
     }
 }

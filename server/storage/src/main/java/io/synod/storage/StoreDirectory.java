@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,12 +43,20 @@ public final class StoreDirectory implements AutoCloseable {
     /** The name of the file that holds a store's identity. */
     public static final String IDENTITY = "identity.properties";
 
+    /**
+     * The directories that this JVM holds, by their real paths. Closing any channel to a lock file would release the
+     * process's lock on it, so a second store in the same JVM must not even open that file.
+     */
+    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
     private final Path path;
+    private final Path realPath;
     private final FileChannel lockFile;
     private final StoreIdentity identity;
 
-    private StoreDirectory(Path path, FileChannel lockFile, StoreIdentity identity) {
+    private StoreDirectory(Path path, Path realPath, FileChannel lockFile, StoreIdentity identity) {
         this.path = path;
+        this.realPath = realPath;
         this.lockFile = lockFile;
         this.identity = identity;
     }
@@ -58,24 +68,34 @@ public final class StoreDirectory implements AutoCloseable {
      * @throws StoreUnusableException if the directory is in use, foreign, damaged, or cannot be used
      */
     public static StoreDirectory open(Path path, StoreIdentity fresh, EngineMaker maker) {
+        Path held = null;
         FileChannel lockFile = null;
         try {
-            Files.createDirectories(path);
+            held = hold(Files.createDirectories(path).toRealPath(), property(fresh));
             lockFile = FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.READ,
                     StandardOpenOption.WRITE);
             lock(path, lockFile, property(fresh));
-            StoreDirectory directory = new StoreDirectory(path, lockFile, identity(path, fresh, maker));
+            StoreDirectory directory = new StoreDirectory(path, held, lockFile, identity(path, fresh, maker));
             directory.requireSound(fresh);
             directory.useFormat();
             return directory;
         } catch (IOException e) {
-            close(lockFile);
+            close(held, lockFile);
             throw new StoreUnusableException("the store in " + path + " cannot be used: " + e + "; "
                     + property(fresh) + " names the directory", e);
         } catch (RuntimeException e) {
-            close(lockFile);
+            close(held, lockFile);
             throw e;
         }
+    }
+
+    private static Path hold(Path realPath, String property) {
+        if (!HELD.add(realPath)) {
+            throw new StoreUnusableException(
+                    property + " is '" + realPath + "', which another node of this process uses"
+                            + " (process " + ProcessHandle.current().pid() + "): close it, or set another directory");
+        }
+        return realPath;
     }
 
     private static void lock(Path path, FileChannel lockFile, String property) throws IOException {
@@ -265,16 +285,21 @@ public final class StoreDirectory implements AutoCloseable {
     /** Releases the directory's lock. */
     @Override
     public void close() {
-        close(lockFile);
+        if (lockFile.isOpen()) {
+            close(realPath, lockFile);
+        }
     }
 
-    private static void close(@Nullable FileChannel lockFile) {
+    private static void close(@Nullable Path held, @Nullable FileChannel lockFile) {
         try {
             if (lockFile != null) {
                 lockFile.close();
             }
         } catch (IOException e) {
             // The system releases the lock when the process ends.
+        }
+        if (held != null) {
+            HELD.remove(held);
         }
     }
 }

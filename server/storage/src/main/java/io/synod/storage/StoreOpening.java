@@ -1,12 +1,11 @@
 package io.synod.storage;
 
+import io.synod.logging.Logger;
 import io.synod.runtime.StoreUnusableException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Opens stores. An I/O failure on a full disk says nothing about the store, so the store is opened again when there is
@@ -24,7 +23,7 @@ public final class StoreOpening {
     /** This room is more than an opening needs to unpack native code and to write the engine's log to new files. */
     static final long ROOM_BYTES = 128 << 20;
 
-    private static final Logger log = LoggerFactory.getLogger(StoreOpening.class);
+    private static final Logger log = Logger.of(StoreOpening.class);
     private static final long LOOK_MILLIS = 500;
     private static final long SAY_NANOS = TimeUnit.MINUTES.toNanos(1);
 

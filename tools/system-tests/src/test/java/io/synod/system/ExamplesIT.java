@@ -3,9 +3,7 @@ package io.synod.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples, run as their pages say. */
+/** The example that connects to a cluster, run as its page says, against the smallest one. */
 @Tag(Tags.LIBRARY)
 class ExamplesIT {
 
@@ -75,54 +73,14 @@ class ExamplesIT {
         }
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
-
-    private Process store(int port) throws IOException {
-        Path jar = EXAMPLES.resolve("kv/target/synod-example-kv-" + System.getProperty("synod.version") + ".jar");
-        Path log = directory.resolve("kv-" + port + ".log");
-        Process process = java(log, "-jar", jar.toString(), "--server.port=" + port, "--server.address=127.0.0.1");
-        Await.until("the store at " + port + " answers", SOON, () -> {
-            try {
-                return call(port, "?", "GET", "").status() == 200;
-            } catch (UncheckedIOException _) {
-                return false;
-            }
-        }, () -> read(log));
-        return process;
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private Http.Answer call(int port, String path, String method, String body) {
-        URI uri = URI.create("http://127.0.0.1:" + port + "/kv" + path);
-        return Http.call(http,
-                HttpRequest.newBuilder(uri).timeout(SOON).method(method, BodyPublishers.ofString(body)).build());
-    }
-
     @Test
-    void theStoreIsTheSameAtEveryCopyAlsoAtOneThatWasKilled() throws Exception {
-        int[] ports = {freePort(), freePort(), freePort()};
-        Process killed = store(ports[0]);
-        store(ports[1]);
-        store(ports[2]);
-        long version = call(ports[0], "/sky", "PUT", "blue").json().path("version").asLong();
-        assertThat(call(ports[1], "/sky", "GET", "").json().path("value").asString()).isEqualTo("blue");
-
-        killed.destroyForcibly().waitFor();
-        assertThat(call(ports[1], "/sky?version=" + version, "PUT", "grey").status()).isEqualTo(200);
-        assertThat(call(ports[2], "/sky?version=" + version, "PUT", "red").status()).isEqualTo(409);
-        store(ports[0]);
-        assertThat(call(ports[0], "/sky", "GET", "").json().path("value").asString()).isEqualTo("grey");
-        assertThat(call(ports[0], "/nothing", "GET", "").status()).isEqualTo(404);
+    void oneReplicaIsOneProcessThatAlsoAnswersAtThePortOfAClientService() {
+        assertThat(cluster.services()).containsExactly("replica-0");
+        for (String service : List.of("replica-0", "client-0")) {
+            URI values = URI.create("http://127.0.0.1:" + cluster.httpPort(service) + "/api/values");
+            assertThat(Http.call(http, HttpRequest.newBuilder(values).POST(BodyPublishers.ofString(service)).build())
+                    .status()).isEqualTo(201);
+        }
+        cluster.synod().run("status").requireOk();
     }
 }

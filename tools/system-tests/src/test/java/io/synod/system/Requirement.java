@@ -23,6 +23,8 @@ enum Requirement {
     PYTHON("the command python3"),
     /** The command {@code openssl}. */
     OPENSSL("the command openssl"),
+    /** A JDK of the oldest version that applications may have. */
+    JAVA21("a JDK 21 under /usr/lib/jvm, or where SYNOD_JAVA_21 says"),
     /** Rules of the firewall. */
     FIREWALL("root and iptables"),
     /** File systems in files, mounted by this process. */

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import javax.crypto.Cipher;
-import javax.crypto.KDF;
+import javax.crypto.Mac;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -60,7 +60,7 @@ public final class AotTrainingRun {
     public static void main(String[] args) throws IOException, GeneralSecurityException {
         // Datagrams are sealed with these.
         Cipher.getInstance("AES/GCM/NoPadding");
-        KDF.getInstance("HKDF-SHA256");
+        Mac.getInstance("HmacSHA256");
         // The services' own files, which are not here, are of this kind.
         new YamlPropertySourceLoader().load("training",
                 new ByteArrayResource(CONFIGURATION.getBytes(StandardCharsets.UTF_8)));

@@ -21,7 +21,7 @@ public final class ClusterController {
      * @param phase1 how many acceptors make a phase-1 quorum
      * @param phase2 how many acceptors make a phase-2 quorum
      * @param canTrim whether this learner may ask for a trim
-     * @param clientServices how many client-services it may hand values on to
+     * @param clientServices how many client-services it may hand values on to; a replica counts as one
      * @param subscribers who reads the log here
      * @param subscribersMax how many may
      * @param membership counts the changes of members; 0 before the log is formed
@@ -61,7 +61,7 @@ public final class ClusterController {
      * What this learner may do, as it is configured.
      *
      * @param canTrim whether it may ask for a trim
-     * @param clientServices how many client-services it may hand values on to
+     * @param clientServices how many client-services it may hand values on to; a replica counts as one
      * @param subscribersMax how many may read the log here
      */
     public record Abilities(boolean canTrim, int clientServices, int subscribersMax) {}

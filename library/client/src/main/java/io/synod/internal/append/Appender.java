@@ -4,9 +4,9 @@ import io.synod.client.Client;
 import io.synod.client.ClientOutput;
 import io.synod.client.ClientSettings;
 import io.synod.cluster.ClientNode;
-import io.synod.cluster.ClusterFile;
 import io.synod.internal.Failure;
 import io.synod.protocol.Bytes;
+import io.synod.role.Role;
 import io.synod.submission.ByteBudget;
 import io.synod.submission.ValueOutcome;
 import io.synod.submission.ValueSubmissions;
@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,9 +44,10 @@ public final class Appender implements AutoCloseable {
     private final LongAdder refused = new LongAdder();
     private final LongAdder unknown = new LongAdder();
 
-    private Appender(ClusterFile cluster, ClientSettings settings, Callbacks callbacks, boolean forApplication) {
+    private Appender(Function<Role, ClientNode> nodes, ClientSettings settings, Callbacks callbacks,
+            boolean forApplication) {
         this.client = new Client(settings, ClientNode.newRandom());
-        this.node = ClientNode.of(cluster, client);
+        this.node = nodes.apply(client);
         this.submissions = new ValueSubmissions(client, node::loop);
         this.callbacks = callbacks;
         this.outcomes = forApplication ? this::callBack : Runnable::run;
@@ -60,13 +62,14 @@ public final class Appender implements AutoCloseable {
     /**
      * Starts an appender with its client node.
      *
+     * @param nodes makes the node of the client, which does not run yet
      * @param forApplication whether outcomes are told on the thread of the callbacks. Otherwise they are told on the loop's thread, or on the
      *        submitting thread
      * @throws Failure if no UDP socket can be opened
      */
-    public static Appender start(ClusterFile cluster, ClientSettings settings, Callbacks callbacks,
+    public static Appender start(Function<Role, ClientNode> nodes, ClientSettings settings, Callbacks callbacks,
             boolean forApplication) {
-        Appender appender = new Appender(cluster, settings, callbacks, forApplication);
+        Appender appender = new Appender(nodes, settings, callbacks, forApplication);
         try {
             appender.node.start();
         } catch (IOException e) {
@@ -190,9 +193,10 @@ public final class Appender implements AutoCloseable {
 
     private LongAdder counterOf(ValueOutcome outcome) {
         return switch (outcome) {
-            case ValueOutcome.Decided _ -> decided;
-            case ValueOutcome.Unknown _, ValueOutcome.NodeFailed _ -> unknown;
-            case ValueOutcome.Refused _ -> refused;
+            case ValueOutcome.Decided unused -> decided;
+            case ValueOutcome.Unknown unused -> unknown;
+            case ValueOutcome.NodeFailed unused -> unknown;
+            case ValueOutcome.Refused unused -> refused;
         };
     }
 

@@ -1,6 +1,7 @@
 package io.synod.internal.append;
 
 import io.synod.runtime.SideTask;
+import io.synod.runtime.Threads;
 import java.util.ArrayDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -112,10 +113,13 @@ public final class Callbacks implements Executor, SideTask, AutoCloseable {
         }
     }
 
-    /** Ends the thread once all tasks have run. */
+    /** Ends the thread once all tasks have run, and {@linkplain Threads#awaitEnd waits} for that unless a task calls. */
     @Override
     public void close() {
         closed = true;
         LockSupport.unpark(thread);
+        if (!isThisThread()) {
+            Threads.awaitEnd(thread);
+        }
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * One WebSocket to a learner. It asks for a new frame whenever the reader takes one, so a slow reader holds up only the learner's thread for this
  * connection, and no frames pile up here. One thread takes the frames.
  */
-final class LearnerConnection implements WebSocket.Listener, AutoCloseable {
+final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscription {
 
     private static final String PROTOCOL = "synod.binary.v1";
     private static final int FRAMES_AHEAD = 8;
@@ -31,24 +31,6 @@ final class LearnerConnection implements WebSocket.Listener, AutoCloseable {
     private static final Duration OPEN_MAX = Duration.ofSeconds(5);
     /** A learner pings every 15 seconds. */
     private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(40);
-
-    /** Stands for the close code of a connection that broke without one. */
-    static final int BROKEN = 1_006;
-
-    /** The learner refuses the connection, or is not there. */
-    static final class NotOpenedException extends IOException {
-        private static final long serialVersionUID = 1L;
-        private final transient Disconnection end;
-
-        NotOpenedException(Disconnection end) {
-            super(end.reason());
-            this.end = end;
-        }
-
-        Disconnection end() {
-            return end;
-        }
-    }
 
     private final LinkedBlockingQueue<Object> frames = new LinkedBlockingQueue<>();
     /** Keeps the buffers of read frames for later frames, because allocating a buffer costs more than reading its bytes. */
@@ -67,7 +49,7 @@ final class LearnerConnection implements WebSocket.Listener, AutoCloseable {
      * Connects to a learner.
      *
      * @param query what to read, as {@code docs/applications.md} has it
-     * @throws NotOpenedException if there is no connection
+     * @throws LearnerCalls.NotOpenedException if there is no connection
      */
     static LearnerConnection open(ServiceCalls calls, PeerAddress learner, String query)
             throws IOException, InterruptedException {
@@ -83,9 +65,10 @@ final class LearnerConnection implements WebSocket.Listener, AutoCloseable {
             connection.socket = builder.buildAsync(uri, connection).get(OPEN_MAX.toMillis(), TimeUnit.MILLISECONDS);
             return connection;
         } catch (ExecutionException | CompletionException e) {
-            throw new NotOpenedException(refusal(learner, e.getCause()));
+            throw new LearnerCalls.NotOpenedException(refusal(learner, e.getCause()));
         } catch (TimeoutException e) {
-            throw new NotOpenedException(new Disconnection(BROKEN, learner + " does not answer"));
+            throw new LearnerCalls.NotOpenedException(
+                    new Disconnection(Disconnection.BROKEN, learner + " does not answer"));
         }
     }
 
@@ -95,15 +78,11 @@ final class LearnerConnection implements WebSocket.Listener, AutoCloseable {
             String body = handshake.getResponse().body() instanceof String text ? text : "";
             return new Disconnection(status, learner + " answers " + status + (body.isBlank() ? "" : ": " + body));
         }
-        return new Disconnection(BROKEN, learner + " cannot be reached: " + cause);
+        return new Disconnection(Disconnection.BROKEN, learner + " cannot be reached: " + cause);
     }
 
-    /**
-     * Waits for the next frame or for the {@link Disconnection}; returns null if neither comes in time. The caller may use a frame until the next
-     * call.
-     */
-    @Nullable
-    Object take(long nanos) throws InterruptedException {
+    @Override
+    public @Nullable Object take(long nanos) throws InterruptedException {
         giveBack(taken);
         taken = NONE;
         Object next = frames.poll();
@@ -117,14 +96,14 @@ final class LearnerConnection implements WebSocket.Listener, AutoCloseable {
                 connected.request(1);
             }
         } else if (next == null && System.nanoTime() - heardNanos > SILENCE_NANOS_MAX) {
-            return new Disconnection(BROKEN, "the learner has fallen silent");
+            return new Disconnection(Disconnection.BROKEN, "the learner has fallen silent");
         }
         return next;
     }
 
     private void giveBack(ByteBuffer buffer) {
         if (buffer.capacity() > 0 && buffer.capacity() <= SPARE_BYTES_MAX) {
-            var _ = spare.offer(buffer);
+            var unused = spare.offer(buffer);
         }
     }
 
@@ -170,7 +149,7 @@ final class LearnerConnection implements WebSocket.Listener, AutoCloseable {
 
     @Override
     public void onError(WebSocket webSocket, Throwable error) {
-        end(new Disconnection(BROKEN, String.valueOf(error)));
+        end(new Disconnection(Disconnection.BROKEN, String.valueOf(error)));
     }
 
     private void end(Disconnection end) {
@@ -185,6 +164,6 @@ final class LearnerConnection implements WebSocket.Listener, AutoCloseable {
         if (connected != null) {
             connected.abort();
         }
-        end(new Disconnection(BROKEN, "closed"));
+        end(new Disconnection(Disconnection.BROKEN, "closed"));
     }
 }

@@ -2,38 +2,36 @@ package io.synod.internal.read;
 
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ServiceCalls;
-import io.synod.protocol.NodeId;
 import io.synod.udp.PeerAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The learners of a cluster, as they are called over HTTP.
+ * The learners that the library reads from. Thread-safe.
  *
- * @param calls how the learners are called
- * @param addresses where the learners answer, at least one
+ * @param all at least one
+ * @param firstIsOwn whether the first is in this process. It is then asked before the others
  */
-public record Learners(ServiceCalls calls, List<PeerAddress> addresses) {
+public record Learners(List<LearnerCalls> all, boolean firstIsOwn) {
+
+    /** Returns learners in other processes, by their HTTP addresses. */
+    public static Learners at(ServiceCalls calls, List<PeerAddress> addresses) {
+        return new Learners(addresses.stream().<LearnerCalls>map(address -> new HttpLearner(calls, address)).toList(),
+                false);
+    }
 
     public static Learners of(ClusterFile cluster) {
-        List<PeerAddress> addresses = new ArrayList<>();
-        for (NodeId node : cluster.addresses().layout().learnerNodes()) {
-            addresses.add(cluster.http(node));
-        }
-        return new Learners(cluster.calls(null), List.copyOf(addresses));
+        return at(cluster.calls(null),
+                cluster.addresses().layout().learnerNodes().stream().map(cluster::http).toList());
     }
 
-    /** Draws the learner to begin with, so that applications spread over all learners. */
+    /** Returns the number of the learner to begin with. Applications without one of their own spread over all. */
     int any() {
-        return ThreadLocalRandom.current().nextInt(addresses.size());
+        return firstIsOwn ? 0 : ThreadLocalRandom.current().nextInt(all.size());
     }
 
-    public PeerAddress address(int number) {
-        return addresses.get(Math.floorMod(number, addresses.size()));
-    }
-
-    public int count() {
-        return addresses.size();
+    /** Returns a learner by any number, which counts round. */
+    public LearnerCalls get(long number) {
+        return all.get(Math.floorMod(number, all.size()));
     }
 }

@@ -2,7 +2,7 @@ package io.synod.internal.read;
 
 import io.synod.client.Client;
 import io.synod.cluster.ClientNode;
-import io.synod.cluster.ServiceCalls;
+import io.synod.internal.Failure;
 import io.synod.learner.Decided;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.LearnerStarted;
@@ -14,9 +14,9 @@ import io.synod.role.Output;
 import io.synod.runtime.EventLoop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,11 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalLog {
 
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
     private static final int TRIES = 20;
-    private static final long RETRY_MILLIS = 50;
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long QUIET_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
-    private static final int OK = 200;
 
     private final Client client;
     private final EventLoop loop;
@@ -67,7 +65,7 @@ public final class LocalLog {
     /** Returns a new reader, which soon either begins or ends. */
     LocalReader join() {
         LocalReader reader = new LocalReader(loop::runOrWake);
-        if (!loop.execute((_, _) -> join(reader))) {
+        if (!loop.execute((now, effects) -> join(reader))) {
             reader.end();
         }
         return reader;
@@ -75,7 +73,7 @@ public final class LocalLog {
 
     /** Removes a reader. The node stops following the log when the last reader has left. */
     void leave(LocalReader reader) {
-        var _ = loop.execute((_, _) -> {
+        var unused = loop.execute((now, effects) -> {
             delivery.remove(reader);
             if (begun && !delivery.hasReaders()) {
                 end();
@@ -101,14 +99,14 @@ public final class LocalLog {
         LogId log = client.logId();
         Thread.ofVirtual().name("synod-log-state").start(() -> {
             LogState state = isHeard() ? load(log, next - 1) : null;
-            var _ = loop.execute((_, _) -> begin(attempt, log, state));
+            var unused = loop.execute((now, effects) -> begin(attempt, log, state));
         });
     }
 
     /** Returns whether acceptors reach the node. If they do not, the node learns nothing. */
     private boolean isHeard() {
         try {
-            var _ = readPoints.ask().join();
+            var unused = readPoints.ask().join();
             return true;
         } catch (CompletionException e) {
             return false;
@@ -131,20 +129,17 @@ public final class LocalLog {
         int learner = learners.any();
         for (int i = 0; i < TRIES; i++) {
             try {
-                ServiceCalls.Answer answer =
-                        learners.calls().call(learners.address(learner), "/peer/state", null, ANSWER_MAX);
-                LogState state = answer.status() == OK ? read(answer.body(), log) : null;
+                LogState state = read(learners.get(learner).state(), log);
                 if (state != null && state.position() >= instance) {
                     return state;
                 }
-                learner++;
-                TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
             } catch (IOException e) {
-                learner++;
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+                // Another learner may give the state.
+            } catch (InterruptedException | Failure e) {
                 return null;
             }
+            learner++;
+            LockSupport.parkNanos(RETRY_NANOS);
         }
         return null;
     }
@@ -176,7 +171,8 @@ public final class LocalLog {
                     }
                 }
             }
-            case LearnerStarted _, LearnerStopped _ -> end();
+            case LearnerStarted unused -> end();
+            case LearnerStopped unused -> end();
             default -> {}
         }
     }
@@ -196,9 +192,9 @@ public final class LocalLog {
         long now = System.nanoTime();
         if (now - heardNanos > QUIET_NANOS_MAX) {
             heardNanos = now;
-            var _ = readPoints.ask().whenComplete((_, failure) -> {
+            var unused = readPoints.ask().whenComplete((point, failure) -> {
                 if (failure != null) {
-                    var _ = loop.execute((_, _) -> end());
+                    var unusedToo = loop.execute((loopNanos, effects) -> end());
                 }
             });
         }

@@ -133,7 +133,7 @@ final class LocalReader implements SideTask {
             // Each run reads only one part, so that the loop is not kept for long.
             Part next = parts.peek();
             if (next != null && inPlace != null && inPlace.test(next)) {
-                var _ = poll();
+                var unused = poll();
             } else if (next != null) {
                 wake();
             }

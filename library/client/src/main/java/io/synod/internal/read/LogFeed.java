@@ -4,12 +4,11 @@ import io.synod.internal.Failure;
 import io.synod.learner.Run;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
-import io.synod.udp.PeerAddress;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +62,7 @@ public final class LogFeed implements AutoCloseable {
     private int index;
     private int learner;
     /** These learners lack what follows. The next two fields say since when, and what the last of them said. */
-    private final Set<PeerAddress> lacking = new HashSet<>();
+    private final Set<LearnerCalls> lacking = new HashSet<>();
     private long lackingNanos;
     private String lack = "";
     private long retryMillis = RETRY_MILLIS_MIN;
@@ -72,7 +71,7 @@ public final class LogFeed implements AutoCloseable {
     private volatile @Nullable LocalReader reader;
     private long joinNanos = System.nanoTime();
     private long joinWaitNanos = JOIN_NANOS_MIN;
-    private volatile @Nullable LearnerConnection connection;
+    private volatile LearnerCalls.@Nullable Subscription connection;
     private volatile boolean closed;
 
     private LogFeed(Learners learners, @Nullable LocalLog local, LogId log, String from) {
@@ -136,7 +135,7 @@ public final class LogFeed implements AutoCloseable {
             lacking.clear();
             return read(local, near, nanos, consumer);
         }
-        LearnerConnection open = connection;
+        LearnerCalls.Subscription open = connection;
         if (open == null) {
             open = connect(nanos, consumer);
             if (open == null) {
@@ -235,19 +234,24 @@ public final class LogFeed implements AutoCloseable {
         index = 0;
     }
 
-    private @Nullable LearnerConnection connect(long nanos, Consumer consumer) throws InterruptedException {
-        String query = "progress=true&from=" + URLEncoder.encode(from(), StandardCharsets.UTF_8)
-                + (log.isKnown() ? "&log=" + log : "")
-                + (onlySession == null ? ""
-                        : "&client=" + URLEncoder.encode(onlySession.toString(), StandardCharsets.UTF_8));
+    private LearnerCalls.@Nullable Subscription connect(long nanos, Consumer consumer) throws InterruptedException {
+        Map<String, String> query = new LinkedHashMap<>();
+        query.put("progress", "true");
+        query.put("from", from());
+        if (log.isKnown()) {
+            query.put("log", log.toString());
+        }
+        if (onlySession != null) {
+            query.put("client", onlySession.toString());
+        }
         try {
-            LearnerConnection made = LearnerConnection.open(learners.calls(), learners.address(learner), query);
+            LearnerCalls.Subscription made = learners.get(learner).subscribe(query);
             connection = made;
             if (closed) {
                 made.close();
             }
             return made;
-        } catch (LearnerConnection.NotOpenedException e) {
+        } catch (LearnerCalls.NotOpenedException e) {
             ended(e.end(), consumer);
         } catch (IOException e) {
             consumer.tokenUnreadable(e);
@@ -273,9 +277,9 @@ public final class LogFeed implements AutoCloseable {
                 if (lacking.isEmpty()) {
                     lackingNanos = System.nanoTime();
                 }
-                lacking.add(learners.address(learner));
+                lacking.add(learners.get(learner));
                 lack = end.reason();
-                if (lacking.containsAll(learners.addresses())) {
+                if (lacking.containsAll(learners.all())) {
                     throw new Failure.LogGone("no learner has the log from " + from() + " on: " + lack);
                 }
             }
@@ -334,7 +338,7 @@ public final class LogFeed implements AutoCloseable {
     }
 
     private void disconnect() {
-        LearnerConnection open = connection;
+        LearnerCalls.Subscription open = connection;
         connection = null;
         if (open != null) {
             open.close();
@@ -345,7 +349,7 @@ public final class LogFeed implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        LearnerConnection open = connection;
+        LearnerCalls.Subscription open = connection;
         if (open != null) {
             open.close();
         }

@@ -49,8 +49,8 @@ public final class ReadPointQuestions {
     private CompletableFuture<ReadPoint> ask(int attempt) {
         CompletableFuture<ReadPoint> point =
                 new CompletableFuture<ReadPoint>().orTimeout(ATTEMPT_MILLIS, TimeUnit.MILLISECONDS);
-        boolean taken = loop.execute((nowNanos, _) -> waiting
-                .computeIfAbsent(client.askReadPoint(nowNanos), _ -> new ArrayList<>()).add(point));
+        boolean taken = loop.execute((nowNanos, effects) -> waiting
+                .computeIfAbsent(client.askReadPoint(nowNanos), question -> new ArrayList<>()).add(point));
         if (!taken) {
             point.completeExceptionally(
                     new Failure.Refused(RefusalReason.NOT_RUNNING, "this Synod was closed"));

@@ -6,6 +6,7 @@ import io.synod.internal.read.LocalLog;
 import io.synod.internal.read.LogFeed;
 import io.synod.internal.state.StateReader;
 import io.synod.internal.state.StateWriter;
+import io.synod.runtime.Threads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.ConcurrentHashMap;
@@ -132,7 +133,7 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
         failCalls(new Failure.OutcomeUnknown(
                 "the copy of '" + name + "' here stopped before it saw the command's outcome: "
                         + why.getMessage()),
-                _ -> true);
+                call -> true);
     }
 
     /** Returns the failure of a call whose command ran at other copies, but came to this copy within a snapshot. */
@@ -251,5 +252,8 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
             open.close();
         }
         thread.interrupt();
+        if (!isThisThread()) {
+            Threads.awaitEnd(thread);
+        }
     }
 }

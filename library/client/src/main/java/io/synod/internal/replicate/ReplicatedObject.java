@@ -104,7 +104,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
                 lastWithNext = waiting;
                 // The command goes with the next turn at the latest, and counts as one of that turn's calls.
                 turns.callSoon(ended -> {
-                    var _ = waiting.whenComplete((_, _) -> ended.run());
+                    var unused = waiting.whenComplete((result, thrown) -> ended.run());
                 });
                 requireOutcome(number, waiting);
             } else {
@@ -227,7 +227,8 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         Call last = lastWithNext;
         if (last != null && !last.isDone()) {
             appender.submitAll();
-            last.handle((_, _) -> true).completeOnTimeout(false, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS).join();
+            last.handle((result, thrown) -> true).completeOnTimeout(false, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                    .join();
         }
         loop.close();
     }

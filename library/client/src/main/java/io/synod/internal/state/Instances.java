@@ -33,7 +33,7 @@ final class Instances {
                     .getMethod("newConstructorForSerialization", Class.class, Constructor.class)
                     .invoke(factory.getMethod("getReflectionFactory").invoke(null), type,
                             Object.class.getConstructor()));
-        } catch (ReflectiveOperationException _) {
+        } catch (ReflectiveOperationException ignored) {
             return Optional.empty();
         }
     }

@@ -40,7 +40,7 @@ public final class ObjectState {
 
     /** Writes the whole state. */
     public void save(StateWriter out) {
-        var _ = out.keepSorting();
+        var unused = out.keepSorting();
         out.writeNumber(fields.size());
         fields.forEach((name, field) -> {
             out.writeText(name);

@@ -46,7 +46,7 @@ class SnapshotScheduleTests {
         learner = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         learner.createContext("/api/checkpoints", this::answer);
         learner.start();
-        Learners learners = new Learners(ServiceCalls.plain(),
+        Learners learners = Learners.at(ServiceCalls.plain(),
                 List.of(new PeerAddress("127.0.0.1", learner.getAddress().getPort())));
         schedule = new SnapshotSchedule("counter", new SnapshotStore(learners, "counter"), nanos::get);
         schedule.restored(last);

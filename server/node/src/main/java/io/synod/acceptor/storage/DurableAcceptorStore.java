@@ -3,6 +3,7 @@ package io.synod.acceptor.storage;
 import io.synod.acceptor.AcceptorProgress;
 import io.synod.acceptor.AcceptorRecovery;
 import io.synod.acceptor.AcceptorWrite;
+import io.synod.logging.Logger;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.role.Write;
@@ -28,8 +29,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores an acceptor's state in a directory, with one sync for each group of writes. While the disk is slow, the
@@ -54,7 +53,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
 
     private record Group(long number, List<Write> writes) {}
 
-    private static final Logger log = LoggerFactory.getLogger(DurableAcceptorStore.class);
+    private static final Logger log = Logger.of(DurableAcceptorStore.class);
     /** This group ends the store's thread. Real commits are numbered from 1. */
     private static final Group END = new Group(0, List.of());
     private static final long CLOSE_SECONDS_MAX = 10;
@@ -172,7 +171,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
         }
         for (int i = 0; i < writes.size(); i++) {
             boolean quick = switch (writes.get(i)) {
-                case AcceptorWrite.TrimAdvanced _ -> false; // Files are deleted after a trim.
+                case AcceptorWrite.TrimAdvanced unused -> false; // Files are deleted after a trim.
                 case AcceptorWrite.BatchAccepted accepted -> accepted.ballot().proposerId() != proposerHere;
                 default -> true;
             };

@@ -9,12 +9,13 @@ import io.synod.learner.peer.SnapshotOffers.Offer;
 import io.synod.learner.storage.Checkpoint;
 import io.synod.learner.storage.CheckpointStore;
 import io.synod.learner.storage.Checkpoints;
+import io.synod.logging.Logger;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.runtime.EventLoop;
+import io.synod.runtime.Threads;
 import java.io.IOException;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,8 +28,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Fetches from other learners, on its own thread, the instances that acceptors have trimmed. It takes the log from this
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CatchUpClient {
 
-    private static final Logger log = LoggerFactory.getLogger(CatchUpClient.class);
+    private static final Logger log = Logger.of(CatchUpClient.class);
     private static final long LOOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
     private static final long ROOM_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -56,6 +55,7 @@ public final class CatchUpClient {
     private volatile @Nullable Thread thread;
     private volatile boolean needed;
     private volatile boolean running;
+    private volatile boolean busy;
     private boolean waitingTold;
     private final Map<URI, String> refusedTold = new HashMap<>();
     private boolean failureTold;
@@ -82,6 +82,11 @@ public final class CatchUpClient {
         LockSupport.unpark(thread);
     }
 
+    /** Returns whether the learner takes the log or checkpoints from a peer, or is about to. */
+    public boolean isBusy() {
+        return needed || busy;
+    }
+
     /** Starts the thread. */
     public void start() {
         running = true;
@@ -97,11 +102,7 @@ public final class CatchUpClient {
         thread = null;
         if (ending != null) {
             ending.interrupt();
-            try {
-                var _ = ending.join(Duration.ofSeconds(1));
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
+            Threads.awaitEnd(ending);
         }
     }
 
@@ -109,8 +110,10 @@ public final class CatchUpClient {
         try {
             while (running) {
                 if (needed) {
+                    busy = true;
                     needed = false;
                     catchUp();
+                    busy = false;
                 } else {
                     LockSupport.park(this);
                 }
@@ -178,7 +181,7 @@ public final class CatchUpClient {
     }
 
     private CatchUpProgress progress() {
-        return loop.call((_, _) -> learner.progress(), LOOP_NANOS_MAX);
+        return loop.call((now, effects) -> learner.progress(), LOOP_NANOS_MAX);
     }
 
     /**
@@ -235,7 +238,7 @@ public final class CatchUpClient {
             LearnerSnapshot snapshot = peer.snapshot(offer.instance());
             LogState state = learner.read(snapshot);
             boolean taken =
-                    loop.call((_, effects) -> learner.restore(snapshot, state, effects), LOOP_NANOS_MAX).accepted();
+                    loop.call((now, effects) -> learner.restore(snapshot, state, effects), LOOP_NANOS_MAX).accepted();
             if (taken) {
                 copyCheckpoints(snapshot);
             }

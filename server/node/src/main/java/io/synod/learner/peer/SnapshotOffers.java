@@ -1,11 +1,10 @@
 package io.synod.learner.peer;
 
+import io.synod.logging.Logger;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds the snapshots at which a learner can begin when no peer has the log from the learner's position on. */
 final class SnapshotOffers {
@@ -13,7 +12,7 @@ final class SnapshotOffers {
     /** A snapshot of a peer. Instance 0 lets the peer choose the snapshot. */
     record Offer(PeerSource peer, long instance) {}
 
-    private static final Logger log = LoggerFactory.getLogger(SnapshotOffers.class);
+    private static final Logger log = Logger.of(SnapshotOffers.class);
 
     private SnapshotOffers() {}
 

@@ -295,7 +295,7 @@ public final class CheckpointStore {
 
     /** The newest checkpoint of a name; null if there is none. */
     public @Nullable Checkpoint newest(String name) {
-        return of(name).reduce((_, later) -> later).orElse(null);
+        return of(name).reduce((earlier, later) -> later).orElse(null);
     }
 
     /** The newest checkpoint of each name, the oldest first. */
@@ -316,7 +316,7 @@ public final class CheckpointStore {
     /** The newest checkpoint of any name at or below an instance; null if there is none. */
     public @Nullable Checkpoint atOrBelow(long instance) {
         return ofLog().filter(checkpoint -> checkpoint.instance() <= instance)
-                .reduce((_, later) -> later)
+                .reduce((earlier, later) -> later)
                 .orElse(null);
     }
 

@@ -6,6 +6,7 @@ import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.StoreDamage;
 import io.synod.learner.SuspectLog;
 import io.synod.learner.storage.Retention.Mark;
+import io.synod.logging.Logger;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
@@ -34,8 +35,6 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the delivered log in a directory. The store's own thread commits the changes that were handed over, one group
@@ -66,7 +65,7 @@ public final class DurableLearnerStore implements LearnerStore {
         static final Pace USUAL = new Pace(TimeUnit.MILLISECONDS.toNanos(50), TimeUnit.SECONDS.toNanos(1));
     }
 
-    private static final Logger log = LoggerFactory.getLogger(DurableLearnerStore.class);
+    private static final Logger log = Logger.of(DurableLearnerStore.class);
     private static final long HURRY_BYTES = 4 << 20;
     private static final long LITTLE_BYTES = 128 << 10;
     private static final long GROUP_BYTES_MAX = 8 << 20;

@@ -94,7 +94,7 @@ final class KeptRange {
                 break;
             }
             switch (change) {
-                case LogChange.Appended(var delivered, var _) -> {
+                case LogChange.Appended(var delivered, var unused) -> {
                     if (delivered.instance() != last + 1) {
                         throw new IllegalStateException(
                                 "instance " + delivered.instance() + " was handed over after instance " + last);
@@ -124,7 +124,9 @@ final class KeptRange {
                     handedBytes += snapshot.length();
                     changes.add(new LogChange.Replaced(snapshot, placed));
                 }
-                case LogChange.SnapshotDropped _, LogChange.Cut _, LogChange.Truncated _ -> changes.add(change);
+                case LogChange.SnapshotDropped unused -> changes.add(change);
+                case LogChange.Cut unused -> changes.add(change);
+                case LogChange.Truncated unused -> changes.add(change);
             }
         }
         if (marked) {

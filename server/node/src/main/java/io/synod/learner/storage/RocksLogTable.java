@@ -7,7 +7,6 @@ import io.synod.protocol.LogId;
 import io.synod.storage.RocksEngine;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -46,6 +45,7 @@ final class RocksLogTable implements LogTable {
     private final ReadOptions once = new ReadOptions().setFillCache(false);
     private final ByteBuffer key = ByteBuffer.allocateDirect(Long.BYTES);
     private ByteBuffer value = ByteBuffer.allocateDirect(VALUE_BUFFER_BYTES);
+    private ByteBuffer snapshotRecord = ByteBuffer.allocateDirect(0);
     private LogId logId = LogId.UNKNOWN;
     /** The first instance that went to the log of writes since the last sorted file was added; 0 if none did. */
     private long firstInMemtable;
@@ -191,10 +191,15 @@ final class RocksLogTable implements LogTable {
                     }
                     bytes += delivered.batch().length();
                 }
-                case LogChange.Replaced _, LogChange.Truncated _ -> {
+                case LogChange.Replaced unused -> {
                     return false;
                 }
-                case LogChange.SnapshotTaken _, LogChange.SnapshotDropped _, LogChange.Cut _ -> {}
+                case LogChange.Truncated unused -> {
+                    return false;
+                }
+                case LogChange.SnapshotTaken unused -> {}
+                case LogChange.SnapshotDropped unused -> {}
+                case LogChange.Cut unused -> {}
             }
         }
         return bytes >= SORTED_BYTES_MIN;
@@ -216,7 +221,7 @@ final class RocksLogTable implements LogTable {
         }
         engine.addSorted(log, writer -> {
             for (LogChange change : changes) {
-                if (change instanceof LogChange.Appended(Delivered delivered, var _)) {
+                if (change instanceof LogChange.Appended(Delivered delivered, var unused)) {
                     encode(delivered);
                     writer.put(key, value);
                 }
@@ -253,11 +258,12 @@ final class RocksLogTable implements LogTable {
 
     private void put(LearnerSnapshot snapshot, Mark mark) throws RocksDBException {
         // The buffer is off the heap, since an array of this size would make the collector pause all threads for long.
-        try (Arena arena = Arena.ofConfined()) {
-            ByteBuffer record = arena.allocate(LogRecords.length(snapshot)).asByteBuffer();
-            LogRecords.write(snapshot, record);
-            batch.put(snapshots, key.clear().putLong(snapshot.instance()).flip(), record.flip());
+        int length = LogRecords.length(snapshot);
+        if (snapshotRecord.capacity() < length) {
+            snapshotRecord = ByteBuffer.allocateDirect(Math.addExact(length, length / 4));
         }
+        LogRecords.write(snapshot, snapshotRecord.clear().limit(length));
+        batch.put(snapshots, key.clear().putLong(snapshot.instance()).flip(), snapshotRecord.flip());
         batch.put(state, LogRecords.markKey(snapshot.instance()), LogRecords.mark(mark));
     }
 

@@ -61,7 +61,7 @@ final class SetAside {
             Path target = checkpoints.resolve(file.getFileName());
             try {
                 Files.createLink(target, file);
-            } catch (IOException | UnsupportedOperationException _) {
+            } catch (IOException | UnsupportedOperationException ignored) {
                 Files.copy(file, target);
             }
         }

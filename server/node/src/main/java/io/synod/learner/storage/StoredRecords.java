@@ -91,19 +91,21 @@ final class StoredRecords {
         NavigableSet<Long> kept = new TreeSet<>(snapshots);
         for (LogChange change : changes) {
             switch (change) {
-                case LogChange.SnapshotTaken(LearnerSnapshot snapshot, var _) -> kept.add(snapshot.instance());
+                case LogChange.SnapshotTaken(LearnerSnapshot snapshot, var unused) -> kept.add(snapshot.instance());
                 case LogChange.SnapshotDropped(long instance) -> kept.remove(instance);
-                case LogChange.Replaced(LearnerSnapshot snapshot, var _) -> {
+                case LogChange.Replaced(LearnerSnapshot snapshot, var unused) -> {
                     kept.clear();
                     kept.add(snapshot.instance());
                 }
-                case LogChange.Appended _, LogChange.Cut _, LogChange.Truncated _ -> {}
+                case LogChange.Appended unused -> {}
+                case LogChange.Cut unused -> {}
+                case LogChange.Truncated unused -> {}
             }
         }
         snapshots = kept;
         stored = through;
         for (LogChange change : changes) {
-            if (change instanceof LogChange.Appended(Delivered delivered, var _)) {
+            if (change instanceof LogChange.Appended(Delivered delivered, var unused)) {
                 pending.remove(delivered.instance());
             }
         }

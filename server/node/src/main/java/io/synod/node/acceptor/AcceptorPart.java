@@ -56,11 +56,11 @@ public final class AcceptorPart implements RolePart {
         this.watches = List.of(
                 new DiskWatch(ACCEPTOR_FREE_BYTES_MIN.name(), "the acceptor refuses new instances",
                         acceptor.store()::freeBytes, freeBytesMin,
-                        nearlyFull -> loop.execute((_, _) -> role.diskNearlyFull(nearlyFull))),
+                        nearlyFull -> loop.execute((now, effects) -> role.diskNearlyFull(nearlyFull))),
                 // The acceptor trims before its disk is full, so that a learner that is down causes no refusals.
                 new DiskWatch("twice " + ACCEPTOR_FREE_BYTES_MIN,
                         "the acceptor trims what " + QUORUM_TRIM_MIN + " learners hold", acceptor.store()::freeBytes,
-                        2 * freeBytesMin, low -> loop.execute((_, _) -> role.diskLow(low))));
+                        2 * freeBytesMin, low -> loop.execute((now, effects) -> role.diskLow(low))));
     }
 
     /**

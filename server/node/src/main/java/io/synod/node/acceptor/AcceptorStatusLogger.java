@@ -2,16 +2,15 @@ package io.synod.node.acceptor;
 
 import io.synod.acceptor.AcceptorStatusChanged;
 import io.synod.acceptor.RejoinRemedy;
+import io.synod.logging.Logger;
 import io.synod.protocol.message.AcceptorBeacon.Status;
 import io.synod.role.Output;
 import io.synod.runtime.OutputSink;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs each change of the acceptor's status or of the condition that the acceptor waits for. */
 final class AcceptorStatusLogger implements OutputSink {
 
-    private static final Logger log = LoggerFactory.getLogger(AcceptorStatusLogger.class);
+    private static final Logger log = Logger.of(AcceptorStatusLogger.class);
 
     private final int id;
 

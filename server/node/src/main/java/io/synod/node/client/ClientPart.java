@@ -18,11 +18,11 @@ import io.synod.cluster.ConfigurationException;
 import io.synod.cluster.PropertyValues;
 import io.synod.cluster.Ranges;
 import io.synod.learner.LearnerSettings;
-import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.part.NodeIdentity;
 import io.synod.node.part.RolePart;
 import io.synod.node.status.RoleProbe;
+import io.synod.runtime.EventLoop;
 import io.synod.runtime.OutputSink;
 import io.synod.submission.ValueSubmissions;
 import java.time.Duration;
@@ -35,10 +35,10 @@ public final class ClientPart implements RolePart {
     private final ClientStatusLogger statusLogger = new ClientStatusLogger();
     private final ValueSubmissions submissions;
 
-    public ClientPart(NodeCore core, Client role) {
-        this.settings = settings(core.description());
-        this.probe = new ClientProbe(role, core.description().quorums());
-        this.submissions = new ValueSubmissions(role, core::loop);
+    public ClientPart(NodeDescription description, EventLoop loop, Client role) {
+        this.settings = settings(description);
+        this.probe = new ClientProbe(role, description.quorums());
+        this.submissions = new ValueSubmissions(role, () -> loop);
     }
 
     /**
@@ -50,7 +50,12 @@ public final class ClientPart implements RolePart {
         return new Client(settings(description), identity.newRandom());
     }
 
-    private static ClientSettings settings(NodeDescription description) {
+    /**
+     * Returns the settings that a node's properties give a client.
+     *
+     * @throws ConfigurationException if they do not fit each other or the cluster
+     */
+    public static ClientSettings settings(NodeDescription description) {
         PropertyValues properties = description.properties();
         ClusterTiming timing = description.timing();
         Duration idleAfter = properties.get(CLIENT_IDLE_AFTER);

@@ -4,15 +4,14 @@ import io.synod.client.ClientOutput;
 import io.synod.learner.LearnerNotice;
 import io.synod.learner.LearnerStarted;
 import io.synod.learner.LearnerStopped;
+import io.synod.logging.Logger;
 import io.synod.role.Output;
 import io.synod.runtime.OutputSink;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs the client's changes of state. The outcomes of values go to their submitters instead. */
 final class ClientStatusLogger implements OutputSink {
 
-    private static final Logger log = LoggerFactory.getLogger(ClientStatusLogger.class);
+    private static final Logger log = Logger.of(ClientStatusLogger.class);
 
     @Override
     public void accept(Output output) {

@@ -52,7 +52,7 @@ final class BackupCopies {
 
     /** Releases the name that {@link #lock} took. The release counts as a use of the copy. */
     synchronized void unlock(String name) {
-        var _ = use(name);
+        var unused = use(name);
         locked.remove(name);
         notifyAll();
     }

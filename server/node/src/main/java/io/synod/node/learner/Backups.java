@@ -1,11 +1,13 @@
 package io.synod.node.learner;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.storage.CheckpointStore;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.CopyCheck;
 import io.synod.learner.storage.DurableLearnerStore;
 import io.synod.learner.storage.LearnerStore;
+import io.synod.logging.Logger;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import java.io.IOException;
@@ -21,8 +23,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Copies a learner's data as files on which a learner of a new cluster can start. Each caller makes up a name for its
@@ -37,7 +37,7 @@ public final class Backups {
      */
     public static final long UNNAMED_READ_BYTES_MAX = 128L << 20;
 
-    private static final Logger logger = LoggerFactory.getLogger(Backups.class);
+    private static final Logger logger = Logger.of(Backups.class);
 
     /**
      * A file of the copy.
@@ -45,6 +45,7 @@ public final class Backups {
      * @param path the file's path below the learner's data directory
      * @param sha256 the SHA-256 of the file, in hexadecimal digits; null for a caller that names no copy
      */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record BackupFile(String path, long bytes, @Nullable String sha256) {}
 
     /**

@@ -19,12 +19,11 @@ import io.synod.learner.ValuesBuffered;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.peer.CatchUpClient;
 import io.synod.learner.storage.LearnerStore;
+import io.synod.logging.Logger;
 import io.synod.role.Output;
 import io.synod.runtime.OutputSink;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handles the learner's outputs on the loop's thread. Deliveries go to the delivered log and its store, and changes of
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LearnerOutputs implements OutputSink {
 
-    private static final Logger log = LoggerFactory.getLogger(LearnerOutputs.class);
+    private static final Logger log = Logger.of(LearnerOutputs.class);
 
     /** Under loss, gaps come by the hundred, so at most one line about repairs is logged in this time. */
     private static final long REPAIR_LINE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -79,7 +78,9 @@ final class LearnerOutputs implements OutputSink {
             }
             case SessionOpened opened -> log.debug("Session {} is open, window {}", opened.session(), opened.window());
             case SessionEnded ended -> log.debug("Session {} has ended: {}", ended.session(), ended.reason());
-            case SessionNeedsRenewal _, ValuesBuffered _, Decided _ -> {}
+            case SessionNeedsRenewal unused -> {}
+            case ValuesBuffered unused -> {}
+            case Decided unused -> {}
             case ReadPoint point -> reads.onReadPoint(point);
             case LearnerStarted started -> log.info("Delivers from instance {} on", started.first());
             case LearnerStopped stopped -> {

@@ -69,6 +69,8 @@ public final class LearnerPart implements RolePart {
     private final Trims trims;
     private final Backups backups;
     private final PeerServer peerServer;
+    private final CheckpointCalls checkpointCalls;
+    private final LogStates states;
     private final CatchUpClient catchUp;
     private final DiskWatch diskWatch;
     private final LearnerOutputs outputs;
@@ -99,14 +101,17 @@ public final class LearnerPart implements RolePart {
                 () -> core.node().memberships().newest().layout().learners(), excludeAfter);
         this.backups = new Backups(description.cluster().name(), description.id(), description.learnerDirectory(), log,
                 store, checkpoints);
+        this.checkpointCalls = new CheckpointCalls(log, store, checkpoints);
+        this.states = new LogStates(log, store, checkpoints);
         PeerSeals seals = new PeerSeals(core.keys()::ring, description.clusterId(), core.identity().secureRandom());
         PeerMembership membership = new PeerMembership(core.node()::memberships, SpokenLevels.ofThisProcess());
         this.peerServer = new PeerServer(log, store, checkpoints, seals, membership);
-        this.catchUp = new CatchUpClient(role, loop, new LearnerPeers(description, core.node()), calls, checkpoints,
+        this.catchUp = new CatchUpClient(role, loop, new LearnerPeers(description, core.node(), calls.scheme()), calls,
+                checkpoints,
                 seals, membership);
         this.diskWatch = new DiskWatch(LEARNER_FREE_BYTES_MIN.name(), "the learner delivers nothing more",
                 store::freeBytes, description.properties().get(LEARNER_FREE_BYTES_MIN),
-                nearlyFull -> loop.execute((_, _) -> {
+                nearlyFull -> loop.execute((now, effects) -> {
                     role.diskNearlyFull(nearlyFull);
                     log.pause(nearlyFull ? Learner.DISK_NEARLY_FULL : null);
                 }));
@@ -221,6 +226,16 @@ public final class LearnerPart implements RolePart {
         return checkpoints;
     }
 
+    /** Stores and serves the checkpoints of applications. */
+    public CheckpointCalls checkpointCalls() {
+        return checkpointCalls;
+    }
+
+    /** Serves the state with which the library follows the log by itself. */
+    public LogStates states() {
+        return states;
+    }
+
     public ReadPoints readPoints() {
         return readPoints;
     }
@@ -231,6 +246,11 @@ public final class LearnerPart implements RolePart {
 
     public Backups backups() {
         return backups;
+    }
+
+    /** Returns whether this learner takes the log or checkpoints from another one now. */
+    public boolean isCatchingUp() {
+        return catchUp.isBusy();
     }
 
     /** Serves the learners that catch up from this one. */

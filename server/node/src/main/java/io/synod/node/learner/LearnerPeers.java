@@ -1,6 +1,5 @@
 package io.synod.node.learner;
 
-import static io.synod.cluster.PaxosProperties.HTTP_BUNDLE;
 import static io.synod.cluster.PaxosProperties.LEARNER_PEERS;
 
 import io.synod.cluster.ConfigurationException;
@@ -23,10 +22,12 @@ final class LearnerPeers implements Supplier<List<URI>> {
 
     private final NodeDescription description;
     private final Node node;
+    private final String scheme;
     private final List<URI> configured = new ArrayList<>();
 
     /** @throws ConfigurationException if a configured address is wrong */
-    LearnerPeers(NodeDescription description, Node node) {
+    LearnerPeers(NodeDescription description, Node node, String scheme) {
+        this.scheme = scheme;
         this.description = description;
         this.node = node;
         for (String text : description.properties().get(LEARNER_PEERS)) {
@@ -40,14 +41,13 @@ final class LearnerPeers implements Supplier<List<URI>> {
             return configured;
         }
         List<URI> peers = new ArrayList<>();
-        String scheme = description.properties().find(HTTP_BUNDLE) == null ? "http://" : "https://";
         for (Member other : node.memberships().learners()) {
             PeerAddress address = other.address().isEmpty()
                     ? description.cluster().addresses().get(description.layout().learner(other.id()))
                     : PeerAddress.parse(other.address());
             if (other.id() != description.id() && address != null) {
                 String host = address.host().contains(":") ? "[" + address.host() + "]" : address.host();
-                peers.add(URI.create(scheme + host + ":" + (address.port() + NodeType.HTTP_ABOVE_UDP)));
+                peers.add(URI.create(scheme + "://" + host + ":" + (address.port() + NodeType.HTTP_ABOVE_UDP)));
             }
         }
         return peers;

@@ -5,17 +5,16 @@ import io.synod.learner.StoreDamage;
 import io.synod.learner.storage.Checkpoint;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.StoreReports;
+import io.synod.logging.Logger;
 import io.synod.runtime.EventLoop;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Passes the store's reports to the learner through the loop's mailbox. */
 final class LearnerStoreReports implements StoreReports {
 
-    private static final Logger log = LoggerFactory.getLogger(LearnerStoreReports.class);
+    private static final Logger log = Logger.of(LearnerStoreReports.class);
 
     private final Learner learner;
     private final EventLoop loop;
@@ -33,7 +32,7 @@ final class LearnerStoreReports implements StoreReports {
 
     @Override
     public boolean stored(long through) {
-        return loop.execute((_, _) -> learner.stored(through));
+        return loop.execute((now, effects) -> learner.stored(through));
     }
 
     /**
@@ -56,11 +55,11 @@ final class LearnerStoreReports implements StoreReports {
     @Override
     public boolean damaged(StoreDamage damage) {
         long drawn = random.nextLong();
-        return loop.execute((_, _) -> learner.storeDamaged(damage, drawn));
+        return loop.execute((now, effects) -> learner.storeDamaged(damage, drawn));
     }
 
     @Override
     public boolean failed(String cause) {
-        return loop.execute((_, effects) -> learner.storeFailed(cause, effects));
+        return loop.execute((now, effects) -> learner.storeFailed(cause, effects));
     }
 }

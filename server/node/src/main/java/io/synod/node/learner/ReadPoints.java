@@ -31,7 +31,7 @@ public final class ReadPoints {
     /** The futures by question number. There are at most two: for the running question and for the next. */
     private final ConcurrentHashMap<Long, CompletableFuture<ReadPoint>> waiting = new ConcurrentHashMap<>();
     private final LongAdder unanswered = new LongAdder();
-    private volatile LongConsumer latencyListener = _ -> {};
+    private volatile LongConsumer latencyListener = nanos -> {};
     /** The reason why read points have ended for good; null while more may follow. */
     private volatile @Nullable String over;
     /** The reason why read points are refused for now; null while they are given. */
@@ -63,7 +63,7 @@ public final class ReadPoints {
         try {
             ReadPoint point = awaitNanos(TimeUnit.MILLISECONDS.toNanos(waitMillis));
             if (point == null) {
-                throw late(loop.call((_, _) -> learner.readWait(), STATE_NANOS_MAX), waitMillis);
+                throw late(loop.call((now, effects) -> learner.readWait(), STATE_NANOS_MAX), waitMillis);
             }
             return point;
         } catch (LoopUnavailableException e) {
@@ -90,7 +90,7 @@ public final class ReadPoints {
         long start = System.nanoTime();
         ReadPoint point = null;
         try {
-            point = loop.call((_, _) -> ask(), waitNanos).get(start + waitNanos - System.nanoTime(),
+            point = loop.call((now, effects) -> ask(), waitNanos).get(start + waitNanos - System.nanoTime(),
                     TimeUnit.NANOSECONDS);
             latencyListener.accept(System.nanoTime() - start);
         } catch (TimeoutException e) {
@@ -107,7 +107,7 @@ public final class ReadPoints {
 
     private CompletableFuture<ReadPoint> ask() {
         CompletableFuture<ReadPoint> point =
-                waiting.computeIfAbsent(learner.askReadPoint(), _ -> new CompletableFuture<>());
+                waiting.computeIfAbsent(learner.askReadPoint(), question -> new CompletableFuture<>());
         if (over != null || refused != null) {
             fail();
         }

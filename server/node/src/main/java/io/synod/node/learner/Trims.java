@@ -1,6 +1,7 @@
 package io.synod.node.learner;
 
 import io.synod.learner.TrimOutcome;
+import io.synod.logging.Logger;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.runtime.EventLoop;
@@ -13,8 +14,6 @@ import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lets an operator ask the acceptors to trim now. The acceptors drop only instances that the trim quorum of learners
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Trims {
 
-    private static final Logger log = LoggerFactory.getLogger(Trims.class);
+    private static final Logger log = Logger.of(Trims.class);
 
     /**
      * The result of a trim request.

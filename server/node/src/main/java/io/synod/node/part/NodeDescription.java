@@ -52,6 +52,7 @@ import io.synod.protocol.RoleType;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.membership.Continuation;
 import io.synod.udp.DatagramSizes;
+import io.synod.udp.IpLiterals;
 import io.synod.udp.PeerAddress;
 import io.synod.udp.UdpSettings;
 import java.net.InetAddress;
@@ -101,7 +102,7 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
         }
         for (Property<?> property : PaxosProperties.all()) {
             if (concerns(property, role)) {
-                var _ = properties.find(property);
+                var unused = properties.find(property);
             }
         }
         int id = properties.get(ID);
@@ -203,7 +204,7 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
             if (!configured.isBlank()) {
                 return Path.of(configured).toAbsolutePath().normalize();
             }
-        } catch (InvalidPathException _) {
+        } catch (InvalidPathException ignored) {
             // A path that cannot exist is refused below, as an empty one is.
         }
         throw property.refuse(configured, "must be the path of a directory for this " + owner
@@ -222,8 +223,8 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
         if (Integer.bitCount(properties.get(MEMORY_INSTANCES)) != 1) {
             throw MEMORY_INSTANCES.refuse(properties.get(MEMORY_INSTANCES), "must be a power of two");
         }
-        var _ = acceptorDirectory();
-        var _ = learnerDirectory();
+        var unused = acceptorDirectory();
+        var unusedToo = learnerDirectory();
     }
 
     private void requireTwoHeartbeats(Property<Duration> property) {
@@ -269,8 +270,8 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
         String configured = properties.get(BIND_ADDRESS);
         InetAddress address;
         try {
-            address = InetAddress.ofLiteral(configured);
-        } catch (IllegalArgumentException _) {
+            address = IpLiterals.parse(configured);
+        } catch (IllegalArgumentException ignored) {
             throw BIND_ADDRESS.refuse(configured,
                     "must be an address of this host by number, such as 127.0.0.1, 10.0.0.5 or 0.0.0.0");
         }
@@ -290,7 +291,7 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
 
     private static boolean isReachedFromElsewhere(PeerAddress own) {
         try {
-            return !InetAddress.ofLiteral(own.host()).isLoopbackAddress();
+            return !IpLiterals.parse(own.host()).isLoopbackAddress();
         } catch (IllegalArgumentException e) {
             // The address is a name. What a name stands for may change, so it is not looked up here.
             return false;

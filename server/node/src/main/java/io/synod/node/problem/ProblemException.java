@@ -5,6 +5,7 @@ import java.net.HttpURLConnection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a call to a node. The message is the problem's detail: one line for people, which says what was wrong. The exception has
@@ -17,7 +18,7 @@ public final class ProblemException extends RuntimeException {
 
     private final int status;
     private final ProblemType type;
-    private final Map<String, Object> properties = new LinkedHashMap<>();
+    private final Map<String, @Nullable Object> properties = new LinkedHashMap<>();
 
     /** @param status the HTTP status to answer with */
     public ProblemException(int status, ProblemType type, String detail) {
@@ -62,7 +63,7 @@ public final class ProblemException extends RuntimeException {
     }
 
     /** Adds a member to the problem, for programs, and returns this exception. */
-    public ProblemException with(String name, Object value) {
+    public ProblemException with(String name, @Nullable Object value) {
         properties.put(name, value);
         return this;
     }
@@ -77,7 +78,7 @@ public final class ProblemException extends RuntimeException {
     }
 
     /** The further members of the problem, in the order in which they were added. */
-    public Map<String, Object> properties() {
+    public Map<String, @Nullable Object> properties() {
         return Collections.unmodifiableMap(properties);
     }
 }

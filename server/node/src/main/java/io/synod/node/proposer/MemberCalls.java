@@ -77,7 +77,7 @@ public final class MemberCalls {
      */
     public Members members() {
         try {
-            return shown(loop.call((nowNanos, _) -> proposer.members(nowNanos), ANSWER_NANOS_MAX));
+            return shown(loop.call((nowNanos, effects) -> proposer.members(nowNanos), ANSWER_NANOS_MAX));
         } catch (LoopUnavailableException e) {
             throw ProblemException.unavailable(e);
         }
@@ -124,14 +124,15 @@ public final class MemberCalls {
     /** Proposes the change, again and again while a node that must be heard has not answered. */
     private Attempt attempt(MembershipChange change) throws InterruptedException {
         long endNanos = System.nanoTime() + HEAR_NANOS_MAX;
-        List<NodeId> notMoved = loop.call((nowNanos, _) -> proposer.notMoved(change.put(), nowNanos), ANSWER_NANOS_MAX);
+        List<NodeId> notMoved =
+                loop.call((nowNanos, effects) -> proposer.notMoved(change.put(), nowNanos), ANSWER_NANOS_MAX);
         if (!notMoved.isEmpty()) {
             return new Attempt(0, new RefusedException(notMoved.getFirst()
                     + " runs where it is: stop it there, and start it at the new address first"));
         }
         while (true) {
             boolean isLast = System.nanoTime() - endNanos > 0;
-            Attempt attempt = loop.call((nowNanos, _) -> {
+            Attempt attempt = loop.call((nowNanos, effects) -> {
                 change.put().stream().filter(place -> !place.address().isEmpty())
                         .forEach(place -> node.expect(place.node(), place.address()));
                 try {

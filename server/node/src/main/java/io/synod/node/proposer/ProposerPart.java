@@ -11,6 +11,7 @@ import static io.synod.cluster.PaxosProperties.VALUE_BYTES_MAX;
 
 import io.synod.cluster.ConfigurationException;
 import io.synod.cluster.PropertyValues;
+import io.synod.logging.Logger;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.part.NodeIdentity;
@@ -21,13 +22,11 @@ import io.synod.proposer.ProposerSettings;
 import io.synod.proposer.ProposerView;
 import io.synod.protocol.membership.Memberships;
 import io.synod.runtime.OutputSink;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The proposer of a node, which has no store. Thread-safe. */
 public final class ProposerPart implements RolePart {
 
-    private static final Logger log = LoggerFactory.getLogger(ProposerPart.class);
+    private static final Logger log = Logger.of(ProposerPart.class);
 
     /** One undecided instance is kept free for a change of members, which must not wait for the others (rules M2, M25). */
     private static final int UNDECIDED_MAX = Memberships.ALPHA - 1;

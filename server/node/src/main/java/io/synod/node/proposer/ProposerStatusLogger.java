@@ -1,18 +1,17 @@
 package io.synod.node.proposer;
 
+import io.synod.logging.Logger;
 import io.synod.proposer.LeadershipChanged;
 import io.synod.proposer.LogChanged;
 import io.synod.proposer.Proposer;
 import io.synod.protocol.LogId;
 import io.synod.role.Output;
 import io.synod.runtime.OutputSink;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs when the proposer gains or loses leadership, or meets another log. Candidacies are logged at debug level. */
 final class ProposerStatusLogger implements OutputSink {
 
-    private static final Logger log = LoggerFactory.getLogger(ProposerStatusLogger.class);
+    private static final Logger log = Logger.of(ProposerStatusLogger.class);
 
     private final int id;
 

@@ -79,7 +79,7 @@ public final class NodeViews {
             return views;
         }
         try {
-            last = loop.call((nowNanos, _) -> take(nowNanos), WAIT_NANOS_MAX);
+            last = loop.call((nowNanos, effects) -> take(nowNanos), WAIT_NANOS_MAX);
             failedNanos = NEVER;
         } catch (LoopUnavailableException e) {
             // The loop's health reports the failure. The last views serve here, and the next callers do not wait.

@@ -40,16 +40,22 @@ public final class JGroupsNode {
     public static void main(String[] arguments) throws Exception {
         int id = Integer.parseInt(arguments[0]);
         int port = Integer.parseInt(arguments[1]);
-        String configuration = configuration(id, port, arguments[2].equals("durable"), arguments[3]);
-        try (JChannel channel = new JChannel(new ByteArrayInputStream(configuration.getBytes(StandardCharsets.UTF_8)));
+        try (JChannel channel = channel(arguments);
                 ServerSocket front = new ServerSocket(port + FRONT_ABOVE + id, 0, InetAddress.getLoopbackAddress())) {
             RaftHandle raft = new RaftHandle(channel, new JGroupsMap());
-            channel.name("n" + id).connect("peers");
+            channel.connect("peers");
             System.out.println("ready");
             while (true) {
                 serve(front.accept(), raft);
             }
         }
+    }
+
+    /** Returns the channel of the server that the arguments describe, not connected yet. */
+    static JChannel channel(String[] arguments) throws Exception {
+        int id = Integer.parseInt(arguments[0]);
+        String stack = configuration(id, Integer.parseInt(arguments[1]), arguments[2].equals("durable"), arguments[3]);
+        return new JChannel(new ByteArrayInputStream(stack.getBytes(StandardCharsets.UTF_8))).name("n" + id);
     }
 
     /** The stack that JGroups-raft comes with, on loopback; TCP without delay was its fastest transport. */

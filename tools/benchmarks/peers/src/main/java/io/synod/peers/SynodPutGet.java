@@ -47,11 +47,15 @@ public final class SynodPutGet {
 
     private SynodPutGet() {}
 
+    /** Returns a copy of the map, which closes with the connection. */
+    static Entries entriesAt(Synod synod) {
+        return new Copy(synod.replicate("store", Store.class, new InMemory()));
+    }
+
     public static void main(String[] arguments) throws InterruptedException {
         LoadProgram.run(arguments, own -> load -> {
-            try (Synod synod = Synod.connect(Path.of(own.getFirst()));
-                    Replicated<Store> store = synod.replicate("store", Store.class, new InMemory())) {
-                PutGet.run(load, new Copy(store));
+            try (Synod synod = Synod.connect(Path.of(own.getFirst()))) {
+                PutGet.run(load, entriesAt(synod));
             }
         });
     }

@@ -30,7 +30,7 @@ class PublicApiTests {
 
     private static final Path LIST = Path.of("src", "test", "resources", "public-api.txt");
     private static final Set<String> PACKAGES =
-            Set.of("io.synod", "io.synod.lock", "io.synod.spring", "io.synod.testing");
+            Set.of("io.synod", "io.synod.embedded", "io.synod.lock", "io.synod.spring", "io.synod.testing");
 
     @Test
     void itIsAsListed() throws IOException {

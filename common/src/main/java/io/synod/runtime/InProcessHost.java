@@ -1,0 +1,93 @@
+package io.synod.runtime;
+
+import io.synod.protocol.NodeId;
+import io.synod.protocol.NodeType;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A place in a network that lies inside one process. Nodes that are attached to it, or to its neighbours, hand each other their
+ * datagrams in memory, without a socket. Tests cut hosts off and halt them. Thread-safe.
+ */
+public final class InProcessHost {
+
+    /** The configured nodes at all hosts of the network. Clients are known by their addresses, as anywhere. */
+    private final Map<NodeId, InProcessTransport> nodes;
+    private volatile int side;
+    private volatile @Nullable CompletableFuture<Boolean> pause;
+
+    /** Makes the first host of a new network. */
+    public InProcessHost() {
+        this(new ConcurrentHashMap<>());
+    }
+
+    private InProcessHost(Map<NodeId, InProcessTransport> nodes) {
+        this.nodes = nodes;
+    }
+
+    /** Makes another host in the same network. */
+    public InProcessHost neighbour() {
+        return new InProcessHost(nodes);
+    }
+
+    /**
+     * Returns the transport of a node at this host.
+     *
+     * @param socket carries the datagrams to and from all nodes outside the network; null if there are none
+     */
+    public Transport attach(NodeId node, @Nullable Transport socket) {
+        InProcessTransport transport = new InProcessTransport(this, node, socket);
+        if (node.type() != NodeType.CLIENT) {
+            nodes.put(node, transport);
+        }
+        return transport;
+    }
+
+    void detach(NodeId node, InProcessTransport transport) {
+        nodes.remove(node, transport);
+    }
+
+    @Nullable
+    InProcessTransport find(NodeId node) {
+        return nodes.get(node);
+    }
+
+    /** Puts this host on a side of a partition. It reaches only hosts on the same side; at first all are on side 0. */
+    public void moveTo(int newSide) {
+        side = newSide;
+    }
+
+    /** Returns whether datagrams pass between this host and another. */
+    public boolean reaches(InProcessHost other) {
+        return side == other.side;
+    }
+
+    /** Halts the loops of the nodes at this host before they receive or send anything more. */
+    public synchronized void pause() {
+        if (pause == null) {
+            pause = new CompletableFuture<>();
+        }
+    }
+
+    /** Lets halted loops go on. A loop must be resumed before it can stop. */
+    public synchronized void resume() {
+        CompletableFuture<Boolean> ended = pause;
+        pause = null;
+        if (ended != null) {
+            ended.complete(true);
+        }
+    }
+
+    public boolean isPaused() {
+        return pause != null;
+    }
+
+    /** Returns when the host is not halted. */
+    void awaitRunning() {
+        for (CompletableFuture<Boolean> halted = pause; halted != null; halted = pause) {
+            halted.join();
+        }
+    }
+}

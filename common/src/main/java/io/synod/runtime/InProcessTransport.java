@@ -1,0 +1,173 @@
+package io.synod.runtime;
+
+import io.synod.protocol.NodeId;
+import io.synod.protocol.membership.Memberships;
+import java.io.IOException;
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transport of a node at an {@link InProcessHost}. Datagrams for nodes of the same network go into their queues, and all
+ * others through the node's socket, if it has one. A full queue drops datagrams, as a full receive buffer does.
+ */
+final class InProcessTransport implements Transport {
+
+    private static final int QUEUE_BYTES_MAX = 8 << 20;
+    private static final int RECEIVED_TOGETHER_MAX = 256;
+
+    /** Where a node of the network is. Each transport has one, so two are equal only if they are the same. */
+    private static final class Address extends SocketAddress {
+
+        private static final long serialVersionUID = 1L;
+
+        private final transient InProcessTransport transport;
+
+        Address(InProcessTransport transport) {
+            this.transport = transport;
+        }
+
+        @Override
+        public String toString() {
+            return "in-process/" + transport.node;
+        }
+    }
+
+    private record Datagram(byte[] bytes, Address source, InProcessTransport destination) {}
+
+    private final InProcessHost host;
+    private final NodeId node;
+    private final @Nullable Transport socket;
+    private final Address address = new Address(this);
+    private final ConcurrentLinkedQueue<Datagram> queue = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger queuedBytes = new AtomicInteger();
+    /** The datagrams of the round for nodes of the network. Only the loop's thread uses the list. */
+    private final List<Datagram> outgoing = new ArrayList<>();
+    private volatile @Nullable Thread waiting;
+    private volatile boolean woken;
+    private volatile boolean closed;
+
+    InProcessTransport(InProcessHost host, NodeId node, @Nullable Transport socket) {
+        this.host = host;
+        this.node = node;
+        this.socket = socket;
+    }
+
+    @Override
+    public void open() throws IOException {
+        if (socket != null) {
+            socket.open();
+        }
+    }
+
+    @Override
+    public int receive(DatagramHandler handler) throws IOException {
+        host.awaitRunning();
+        int received = 0;
+        for (Datagram next = queue.poll(); next != null; next =
+                received < RECEIVED_TOGETHER_MAX ? queue.poll() : null) {
+            queuedBytes.addAndGet(-next.bytes.length);
+            handler.handle(ByteBuffer.wrap(next.bytes), next.source);
+            received++;
+        }
+        return socket == null ? received : received + socket.receive(handler);
+    }
+
+    @Override
+    public void send(NodeId to, @Nullable SocketAddress learned, ByteBuffer datagram) {
+        InProcessTransport near = learned == null ? host.find(to) : learned instanceof Address at ? at.transport : null;
+        if (near != null) {
+            byte[] bytes = new byte[datagram.remaining()];
+            datagram.get(bytes);
+            outgoing.add(new Datagram(bytes, address, near));
+        } else if (socket != null) {
+            socket.send(to, learned, datagram);
+        }
+    }
+
+    @Override
+    public void flush() throws IOException {
+        host.awaitRunning();
+        // Other machines come first, since their answers take longer.
+        if (socket != null) {
+            socket.flush();
+        }
+        for (Datagram datagram : outgoing) {
+            datagram.destination.take(datagram, host);
+        }
+        InProcessTransport last = null;
+        for (Datagram datagram : outgoing) {
+            if (!datagram.destination.equals(last) && datagram.destination.waiting != null) {
+                last = datagram.destination;
+                last.wakeup();
+            }
+        }
+        outgoing.clear();
+    }
+
+    private void take(Datagram datagram, InProcessHost from) {
+        if (!closed && from.reaches(host) && queuedBytes.get() + datagram.bytes.length <= QUEUE_BYTES_MAX) {
+            queuedBytes.addAndGet(datagram.bytes.length);
+            queue.add(datagram);
+        }
+    }
+
+    @Override
+    public void await(long nanosMax) throws IOException {
+        // Set before the check: a sender that adds a datagram after the check sees that it must wake this loop.
+        waiting = Thread.currentThread();
+        if (queue.isEmpty() && socket != null) {
+            socket.await(nanosMax);
+        } else if (queue.isEmpty() && !woken) {
+            LockSupport.parkNanos(this, nanosMax);
+            // An interrupted thread would never wait again, so an interrupt counts as one wake-up.
+            Thread.interrupted();
+        }
+        waiting = null;
+        woken = false;
+    }
+
+    @Override
+    public void wakeup() {
+        if (socket != null) {
+            socket.wakeup();
+        } else {
+            woken = true;
+            LockSupport.unpark(waiting);
+        }
+    }
+
+    @Override
+    public int receiveBufferBytes() {
+        return socket == null ? QUEUE_BYTES_MAX : Math.min(QUEUE_BYTES_MAX, socket.receiveBufferBytes());
+    }
+
+    @Override
+    public void use(Memberships memberships) {
+        if (socket != null) {
+            socket.use(memberships);
+        }
+    }
+
+    @Override
+    public void expect(NodeId expected, String at) {
+        if (socket != null) {
+            socket.expect(expected, at);
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        host.detach(node, this);
+        queue.clear();
+        if (socket != null) {
+            socket.close();
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.synod.runtime;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Repeats a task on a daemon thread of its own, until it is closed. Thread-safe. */
+public final class PeriodicTask implements AutoCloseable {
+
+    private final String threadName;
+    private @Nullable Thread thread;
+    private volatile boolean closed;
+
+    public PeriodicTask(String threadName) {
+        this.threadName = threadName;
+    }
+
+    /**
+     * Starts the thread, unless it runs or this object is closed.
+     *
+     * @param first how long it waits before the first run
+     * @param between how long it waits after each run
+     */
+    public synchronized void start(Runnable task, Duration first, Duration between) {
+        if (thread == null && !closed) {
+            thread = Thread.ofPlatform().daemon().name(threadName).start(() -> repeat(task, first, between));
+        }
+    }
+
+    private void repeat(Runnable task, Duration first, Duration between) {
+        try {
+            Thread.sleep(first);
+            while (!closed) {
+                task.run();
+                Thread.sleep(closed ? Duration.ZERO : between);
+            }
+        } catch (InterruptedException e) {
+            // Only closing interrupts this thread.
+        }
+    }
+
+    /** Interrupts the task, and {@linkplain Threads#awaitEnd waits} for the thread. */
+    @Override
+    public void close() {
+        Thread ending;
+        synchronized (this) {
+            closed = true;
+            ending = thread;
+        }
+        if (ending != null) {
+            ending.interrupt();
+            Threads.awaitEnd(ending);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.synod.udp;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The little that {@link SocketCalls} needs of {@code java.lang.foreign}. This module is compiled for Java 21, which lacks
+ * that API, so the handles are made by reflection. Calls through them cost the same as through any other handle.
+ */
+final class ForeignFunctions {
+
+    /** The first version of Java that has the API. */
+    private static final int FIRST_VERSION = 22;
+
+    private ForeignFunctions() {}
+
+    /** Returns why this JVM cannot call native functions; null if it can. */
+    static @Nullable String obstacle() {
+        if (Runtime.version().feature() < FIRST_VERSION) {
+            return "offload needs Java " + FIRST_VERSION + " or later";
+        }
+        // Without the option the first call would print a warning into the application's output.
+        return (boolean) call(Module.class, ForeignFunctions.class.getModule(), "isNativeAccessEnabled", List.of())
+                ? null
+                : "offload needs the Java option --enable-native-access";
+    }
+
+    /**
+     * Links a function of the C library whose arguments and result are {@code int} or {@code long}. The handle takes a
+     * {@linkplain #segmentOf segment} first, as an {@code Object}, and leaves {@code errno} there.
+     */
+    static MethodHandle link(String name, MethodType signature) {
+        Class<?> linkerType = type("Linker");
+        Class<?> optionType = type("Linker$Option");
+        Class<?> layoutType = type("MemoryLayout");
+        Object linker = call(linkerType, null, "nativeLinker", List.of());
+        Optional<?> address = (Optional<?>) call(type("SymbolLookup"),
+                call(linkerType, linker, "defaultLookup", List.of()), "find", List.of(String.class), name);
+        Object descriptor = call(type("FunctionDescriptor"), null, "of", List.of(layoutType, layoutType.arrayType()),
+                layoutOf(signature.returnType()),
+                arrayOf(layoutType, signature.parameterList().stream().map(ForeignFunctions::layoutOf).toList()));
+        Object errno =
+                call(optionType, null, "captureCallState", List.of(String[].class), (Object) new String[] {"errno"});
+        MethodHandle handle = (MethodHandle) call(linkerType, linker, "downcallHandle",
+                List.of(type("MemorySegment"), type("FunctionDescriptor"), optionType.arrayType()),
+                address.orElseThrow(() -> new IllegalStateException("the C library has no " + name)), descriptor,
+                arrayOf(optionType, List.of(errno)));
+        return handle.asType(signature.insertParameterTypes(0, Object.class));
+    }
+
+    /** Returns the {@code MemorySegment} of a direct buffer, from its position to its limit. */
+    static Object segmentOf(ByteBuffer direct) {
+        return call(type("MemorySegment"), null, "ofBuffer", List.of(java.nio.Buffer.class), direct);
+    }
+
+    /** Returns the address of the first byte of a direct buffer, which holds while the buffer is reachable. */
+    static long addressOf(ByteBuffer direct) {
+        return (long) call(type("MemorySegment"), segmentOf(direct.duplicate().clear()), "address", List.of());
+    }
+
+    private static Object layoutOf(Class<?> primitive) {
+        try {
+            return type("ValueLayout").getField(primitive == long.class ? "JAVA_LONG" : "JAVA_INT").get(null);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this Java has no layout of " + primitive, e);
+        }
+    }
+
+    private static Object arrayOf(Class<?> type, List<Object> elements) {
+        return elements.toArray((Object[]) Array.newInstance(type, 0));
+    }
+
+    private static Class<?> type(String name) {
+        try {
+            return Class.forName("java.lang.foreign." + name);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("this Java has no java.lang.foreign." + name, e);
+        }
+    }
+
+    private static Object call(Class<?> type, @Nullable Object target, String method, List<Class<?>> parameters,
+            Object... arguments) {
+        try {
+            return type.getMethod(method, parameters.toArray(Class<?>[]::new)).invoke(target, arguments);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(type.getName() + "." + method + " cannot be called", e);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.synod.internal.attach;
+
+import io.synod.client.ClientSettings;
+import io.synod.cluster.ClientNode;
+import io.synod.cluster.ClusterFile;
+import io.synod.cluster.ConfigurationException;
+import io.synod.internal.read.Learners;
+import io.synod.role.Role;
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * How the library reaches a cluster.
+ *
+ * @param settings gives the settings of a client; it may throw {@link ConfigurationException}
+ * @param nodes makes the node of a client, which does not run yet; it may throw the same
+ * @param learners whom the library reads from
+ * @param end lets go of what the attachment owns, once the library's nodes are closed
+ */
+public record Attachment(Supplier<ClientSettings> settings, Function<Role, ClientNode> nodes, Learners learners,
+        Runnable end) {
+
+    /**
+     * Returns the attachment to a cluster in other processes.
+     *
+     * @throws ConfigurationException if the file of the token or of the certificates cannot be used
+     */
+    public static Attachment to(ClusterFile cluster) {
+        return new Attachment(() -> {
+            Duration deadline = cluster.time("paxos.client.deadline");
+            ClientSettings settings = cluster.clientSettings();
+            return deadline == null ? settings : settings.withDeadlineNanos(deadline.toNanos());
+        }, role -> ClientNode.of(cluster, role), Learners.of(cluster), () -> {});
+    }
+}

@@ -1,0 +1,135 @@
+package io.synod.internal.read;
+
+import io.synod.cluster.ServiceCalls;
+import io.synod.internal.Failure;
+import io.synod.protocol.LogId;
+import io.synod.udp.PeerAddress;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A learner in another process, called over HTTP. */
+public record HttpLearner(ServiceCalls calls, PeerAddress address) implements LearnerCalls {
+
+    private static final Duration STATE_MAX = Duration.ofSeconds(10);
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
+    private static final Pattern INSTANCE = Pattern.compile("\"instance\"\\s*:\\s*(\\d{1,18})");
+    private static final Pattern FIRST = Pattern.compile("\"firstInstance\"\\s*:\\s*(\\d{1,18})");
+
+    @Override
+    public Subscription subscribe(Map<String, String> query) throws IOException, InterruptedException {
+        return LearnerConnection.open(calls, address, query.entrySet().stream()
+                .map(parameter -> parameter.getKey() + "=" + encode(parameter.getValue()))
+                .collect(Collectors.joining("&")));
+    }
+
+    private static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public byte[] state() throws IOException {
+        ServiceCalls.Answer answer = calls.call(address, "/peer/state", null, STATE_MAX);
+        if (answer.status() != HttpURLConnection.HTTP_OK) {
+            throw answers(answer.status());
+        }
+        return answer.body();
+    }
+
+    private static IOException answers(int status) {
+        return new IOException("it answers " + status);
+    }
+
+    @Override
+    public long firstInstance() throws IOException {
+        String first = find(FIRST, "/api/values?limit=1");
+        if (first == null) {
+            throw new IOException("it gives no page of the log");
+        }
+        return Long.parseLong(first);
+    }
+
+    private @Nullable String find(Pattern number, String path) throws IOException {
+        Matcher found =
+                number.matcher(new String(calls.call(address, path, null, ANSWER_MAX).body(), StandardCharsets.UTF_8));
+        return found.find() ? found.group(1) : null;
+    }
+
+    @Override
+    public Newest newestSnapshot(String name) throws IOException, InterruptedException {
+        HttpResponse<Void> answer =
+                calls.client().send(request(name, "latest").HEAD().build(), HttpResponse.BodyHandlers.discarding());
+        return switch (answer.statusCode()) {
+            case HttpURLConnection.HTTP_OK -> new Newest.Has(
+                    answer.headers().firstValueAsLong("Synod-Instance").orElseThrow(IOException::new),
+                    Duration.between(time(answer, "Last-Modified"), time(answer, "Date")));
+            case HttpURLConnection.HTTP_NOT_FOUND -> new Newest.None();
+            case HttpURLConnection.HTTP_CONFLICT -> new Newest.KeepsNothing();
+            case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN -> throw new Failure(
+                    address + " lets only operators have checkpoints, and the token of the cluster file is none's");
+            default -> throw answers(answer.statusCode());
+        };
+    }
+
+    private static Instant time(HttpResponse<?> answer, String header) throws IOException {
+        try {
+            return DateTimeFormatter.RFC_1123_DATE_TIME.parse(answer.headers().firstValue(header).orElse(""),
+                    Instant::from);
+        } catch (DateTimeParseException e) {
+            throw new IOException(header + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public Loaded loadSnapshot(String name, long instance) throws IOException, InterruptedException {
+        HttpResponse<byte[]> answer =
+                calls.client().send(request(name, "" + instance).GET().build(),
+                        HttpResponse.BodyHandlers.ofByteArray());
+        String log = answer.headers().firstValue("Synod-Log").orElse("");
+        if (answer.statusCode() != HttpURLConnection.HTTP_OK || !log.matches("[0-9a-f]{16}")) {
+            throw new IOException(address + " answers " + answer.statusCode() + " to the question for a snapshot");
+        }
+        return new Loaded(new LogId(Long.parseUnsignedLong(log, 16)), answer.body());
+    }
+
+    @Override
+    public void storeSnapshot(String name, long instance, byte[] state) throws IOException, InterruptedException {
+        HttpRequest request = request(name, "" + instance).PUT(HttpRequest.BodyPublishers.ofByteArray(state)).build();
+        int status = calls.client().send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+        if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {
+            throw answers(status);
+        }
+    }
+
+    @Override
+    public String howToStore(String name, String text) throws IOException {
+        String last = find(INSTANCE, "/api/position");
+        return "echo " + text + " | curl -fsS -T - '" + uri(name, last == null ? "LAST-INSTANCE" : last) + "'";
+    }
+
+    private URI uri(String name, String which) {
+        return URI.create(calls.scheme() + "://" + address + "/api/checkpoints/" + which + "?name=" + encode(name));
+    }
+
+    private HttpRequest.Builder request(String name, String which) throws IOException {
+        return calls.authorize(HttpRequest.newBuilder(uri(name, which)).timeout(ANSWER_MAX));
+    }
+
+    @Override
+    public String toString() {
+        return address.toString();
+    }
+}

@@ -1,0 +1,120 @@
+package io.synod.embedded.internal;
+
+import io.synod.internal.read.Disconnection;
+import io.synod.internal.read.LearnerCalls;
+import io.synod.learner.storage.Checkpoint;
+import io.synod.learner.storage.CheckpointStore;
+import io.synod.node.learner.CheckpointCalls;
+import io.synod.node.learner.LearnerPart;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.Subscription;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A learner in this process. The library calls the same classes that answer HTTP, with no socket between. */
+final class InProcessLearner implements LearnerCalls {
+
+    private final String name;
+    private final Supplier<@Nullable EmbeddedReplica> replicas;
+
+    /** @param replicas gives the learner's replica as it runs now; null while it is down or cut off */
+    InProcessLearner(String name, Supplier<@Nullable EmbeddedReplica> replicas) {
+        this.name = name;
+        this.replicas = replicas;
+    }
+
+    private LearnerPart learner() throws IOException {
+        EmbeddedReplica replica = replicas.get();
+        if (replica == null) {
+            throw new IOException("it cannot be reached");
+        }
+        return replica.node().learner();
+    }
+
+    @Override
+    public Subscription subscribe(Map<String, String> query) throws IOException {
+        EmbeddedReplica replica = replicas.get();
+        if (replica == null) {
+            throw new NotOpenedException(new Disconnection(Disconnection.BROKEN, name + " cannot be reached"));
+        }
+        Map<String, String[]> parameters = new HashMap<>();
+        query.forEach((parameter, value) -> parameters.put(parameter, new String[] {value}));
+        try {
+            return InProcessSubscription.open(replica, parameters, () -> replica.equals(replicas.get()));
+        } catch (ProblemException e) {
+            throw new NotOpenedException(new Disconnection(e.status(), name + " refuses: " + e.getMessage()));
+        }
+    }
+
+    @Override
+    public byte[] state() throws IOException, InterruptedException {
+        try {
+            return learner().states().newest();
+        } catch (ProblemException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public long firstInstance() throws IOException {
+        return learner().log().first();
+    }
+
+    @Override
+    public Newest newestSnapshot(String object) throws IOException {
+        LearnerPart learner = learner();
+        CheckpointStore store = learner.checkpoints().store();
+        if (store == null) {
+            return new Newest.KeepsNothing();
+        }
+        Checkpoint newest = store.newest(object);
+        if (newest == null && learner.isCatchingUp()) {
+            throw new IOException("it still takes the log and the snapshots from another learner");
+        }
+        return newest == null ? new Newest.None()
+                : new Newest.Has(newest.instance(),
+                        Duration.ofMillis(System.currentTimeMillis() - newest.timeMillis()));
+    }
+
+    @Override
+    public Loaded loadSnapshot(String object, long instance) throws IOException {
+        try {
+            CheckpointCalls checkpoints = learner().checkpointCalls();
+            Checkpoint checkpoint = checkpoints.at(object, instance);
+            ByteArrayOutputStream state = new ByteArrayOutputStream();
+            checkpoints.writeTo(checkpoint, state);
+            return new Loaded(checkpoint.logId(), state.toByteArray());
+        } catch (ProblemException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void storeSnapshot(String object, long instance, byte[] state) throws IOException {
+        try {
+            learner().checkpointCalls().put(object, instance, replaced -> new ByteArrayInputStream(state));
+        } catch (ProblemException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public String howToStore(String object, String text) throws IOException {
+        return "echo " + text + " | curl -fsS -T - 'http://MEMBER/api/checkpoints/" + learner().log().last() + "?name="
+                + URLEncoder.encode(object, StandardCharsets.UTF_8)
+                + "' at the HTTP port of each member. A single node has that port as member(0, \"127.0.0.1:7500\")";
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,145 @@
+package io.synod.embedded.internal;
+
+import io.synod.internal.Failure;
+import io.synod.internal.read.Disconnection;
+import io.synod.internal.read.LearnerCalls;
+import io.synod.node.learner.LearnerPart;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.Frames;
+import io.synod.node.reading.Subscriber;
+import io.synod.node.reading.SubscriberSocket;
+import io.synod.node.reading.SubscriptionEnd;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Hands the frames of a {@link Subscriber} to a reader in the same process. The subscriber waits while a few are not taken. */
+final class InProcessSubscription implements LearnerCalls.Subscription, SubscriberSocket {
+
+    private static final int FRAMES_AHEAD = 8;
+    private static final long LOOK_MILLIS = 200;
+    private static final AtomicLong NUMBERS = new AtomicLong();
+    private static final Disconnection CLOSED = new Disconnection(Disconnection.BROKEN, "closed");
+
+    private final String id = "in-process-" + NUMBERS.incrementAndGet();
+    private final LearnerPart learner;
+    private final BooleanSupplier isReached;
+    private final BlockingQueue<Object> frames = new LinkedBlockingQueue<>();
+    private final Semaphore room = new Semaphore(FRAMES_AHEAD);
+    private volatile @Nullable Subscriber subscriber;
+    private volatile boolean open = true;
+
+    private InProcessSubscription(LearnerPart learner, BooleanSupplier isReached) {
+        this.learner = learner;
+        this.isReached = isReached;
+    }
+
+    /**
+     * Subscribes at a replica.
+     *
+     * @param isReached whether the reader still reaches that replica
+     * @throws ProblemException if the replica refuses
+     */
+    static InProcessSubscription open(EmbeddedReplica replica, Map<String, String[]> query, BooleanSupplier isReached)
+            throws IOException {
+        InProcessSubscription made = new InProcessSubscription(replica.node().learner(), isReached);
+        replica.subscribers().subscribe(replica.subscribers().admit(query), made,
+                new Frames.Binary(made, made.learner.log()), Long.MAX_VALUE, started -> made.subscriber = started);
+        return made;
+    }
+
+    @Override
+    public @Nullable Object take(long nanos) throws InterruptedException {
+        Object next = frames.poll(nanos, TimeUnit.NANOSECONDS);
+        if (!isReached.getAsBoolean()) {
+            return new Disconnection(Disconnection.BROKEN, "the learner cannot be reached any more");
+        }
+        if (next instanceof ByteBuffer) {
+            room.release();
+        } else if (next != null && learner.isCatchingUp()) {
+            // What is gone here may be about to come as a snapshot, so the reader must not give up yet.
+            return new Disconnection(Disconnection.BROKEN, "the learner takes the log from another one");
+        }
+        return next;
+    }
+
+    @Override
+    public void close() {
+        open = false;
+        room.release();
+        frames.add(CLOSED);
+        Subscriber sending = subscriber;
+        if (sending != null) {
+            sending.stop(SubscriptionEnd.Kind.DISCONNECTED);
+        }
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return open;
+    }
+
+    @Override
+    public boolean isRemote() {
+        return false;
+    }
+
+    @Override
+    public void sendBinary(ByteBuffer frame) throws IOException {
+        try {
+            // A reader that has stopped reading must not keep this thread after the replica is closed.
+            while (open && !room.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+                if (!isReached()) {
+                    open = false;
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            open = false;
+        }
+        if (!open) {
+            throw new IOException("the reader is gone");
+        }
+        frames.add(frame);
+    }
+
+    private boolean isReached() {
+        try {
+            return isReached.getAsBoolean();
+        } catch (Failure e) {
+            return false;
+        }
+    }
+
+    @Override
+    public void sendText(String frame) {
+        throw new UnsupportedOperationException("the library reads binary frames");
+    }
+
+    @Override
+    public void flush() {
+        // Each frame is handed over at once.
+    }
+
+    @Override
+    public void ping() {
+        throw new UnsupportedOperationException("a reader in this process is not pinged");
+    }
+
+    @Override
+    public void close(int code, String reason) {
+        frames.add(new Disconnection(code, reason));
+    }
+}

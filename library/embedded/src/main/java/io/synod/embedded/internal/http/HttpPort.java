@@ -1,0 +1,135 @@
+package io.synod.embedded.internal.http;
+
+import io.synod.cluster.ConfigurationException;
+import io.synod.logging.Logger;
+import io.synod.node.ServerNode;
+import io.synod.node.part.NodeDescription;
+import io.synod.node.reading.Subscribers;
+import io.synod.protocol.NodeType;
+import io.synod.runtime.PeriodicTask;
+import io.synod.runtime.Threads;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The HTTP port of a member, 1,000 above its UDP port and at the same address. Each connection has a virtual thread and carries
+ * one request ({@code docs/decisions/0028-http-of-an-embedded-member.md}). Thread-safe.
+ */
+public final class HttpPort implements AutoCloseable {
+
+    private static final Logger log = Logger.of(HttpPort.class);
+    private static final int CONNECTIONS_MAX = 8_192;
+    private static final int BACKLOG = 64;
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+    private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
+
+    private final HttpGuard guard;
+    private final long silenceNanosMax;
+    private final ServerSocket listener;
+    private final @Nullable SSLContext tls;
+    private final Map<Connection, Thread> connections = new ConcurrentHashMap<>();
+    private final PeriodicTask accepting = new PeriodicTask("synod-http");
+    private final PeriodicTask watching = new PeriodicTask("synod-http-watch");
+
+    /**
+     * Binds the port, which answers once {@link #serve} is called.
+     *
+     * @param tls null for plain HTTP
+     * @throws ConfigurationException if the tokens are wrong, or the port would be open to all by accident
+     * @throws UncheckedIOException if the port cannot be bound
+     */
+    public HttpPort(NodeDescription description, @Nullable SSLContext tls) {
+        this.guard = new HttpGuard(description, tls != null);
+        this.silenceNanosMax = Subscribers.silenceNanosMax(description.properties());
+        this.tls = tls;
+        InetSocketAddress udp = description.udp().bind();
+        int port = udp.getPort() + NodeType.HTTP_ABOVE_UDP;
+        try {
+            this.listener = new ServerSocket(port, BACKLOG, udp.getAddress());
+        } catch (IOException | IllegalArgumentException e) {
+            throw new UncheckedIOException("TCP port " + port + " at " + udp.getHostString()
+                    + ", for HTTP, cannot be opened: " + e.getMessage(), new IOException(e));
+        }
+    }
+
+    /** Returns whether other members, if they are set up as this one, let it read their logs and snapshots. */
+    public boolean mayCallOthers() {
+        return guard.mayCallOthers();
+    }
+
+    /** Begins to answer the calls to a replica. */
+    public void serve(ServerNode node, Subscribers subscribers) {
+        // The JSON library takes long to load, so the routes are made when the first call comes.
+        Supplier<Routes> routes = new Supplier<>() {
+            private @Nullable Routes made;
+
+            @Override
+            public synchronized Routes get() {
+                if (made == null) {
+                    made = new Routes(node, subscribers, silenceNanosMax);
+                }
+                return made;
+            }
+        };
+        accepting.start(() -> accept(routes), Duration.ZERO, AFTER_FAILURE);
+        watching.start(() -> connections.keySet().forEach(Connection::closeIfOverdue), BETWEEN_LOOKS, BETWEEN_LOOKS);
+    }
+
+    private void accept(Supplier<Routes> routes) {
+        try {
+            while (true) {
+                Connection connection = new Connection(listener.accept(), silenceNanosMax);
+                if (connections.size() >= CONNECTIONS_MAX) {
+                    connection.abort();
+                } else {
+                    Thread thread = Thread.ofVirtual().name("synod-http-call").unstarted(() -> run(connection, routes));
+                    connections.put(connection, thread);
+                    thread.start();
+                }
+            }
+        } catch (IOException e) {
+            if (!listener.isClosed()) {
+                log.warn("No connection is accepted at {}: {}", listener.getLocalSocketAddress(), e.toString());
+            }
+        }
+    }
+
+    private void run(Connection connection, Supplier<Routes> routes) {
+        try {
+            connection.begin(tls);
+            Exchange exchange = new Exchange(connection);
+            guard.answer(exchange, () -> routes.get().answer(exchange));
+            connection.end();
+        } catch (IOException e) {
+            log.debug("A connection from {} has ended: {}", connection.source(), e.toString());
+        } finally {
+            connection.abort();
+            connections.remove(connection);
+        }
+    }
+
+    /** Closes the port and all connections, and waits a moment for calls that are under way. */
+    @Override
+    public void close() {
+        try {
+            listener.close();
+        } catch (IOException e) {
+            log.warn("The HTTP port cannot be closed: {}", e.toString());
+        }
+        accepting.close();
+        watching.close();
+        connections.forEach((connection, thread) -> {
+            connection.abort();
+            thread.interrupt();
+        });
+        connections.values().forEach(Threads::awaitEnd);
+    }
+}

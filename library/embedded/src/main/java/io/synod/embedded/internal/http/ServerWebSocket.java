@@ -1,0 +1,203 @@
+package io.synod.embedded.internal.http;
+
+import io.synod.learner.log.DeliveredLog;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.Frames;
+import io.synod.node.reading.Subscriber;
+import io.synod.node.reading.SubscriberSocket;
+import io.synod.node.reading.Subscribers;
+import io.synod.node.reading.Subscription;
+import io.synod.node.reading.SubscriptionEnd;
+import io.synod.node.reading.ValueJson;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The server's end of {@code /ws/values} (RFC 6455), without extensions. It sends frames of any kind, and takes only control
+ * frames, since a subscriber has nothing to say. The connection's thread reads, and the subscriber's thread writes.
+ */
+final class ServerWebSocket implements SubscriberSocket {
+
+    private static final String ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+    private static final int FINAL = 0x80;
+    private static final int MASKED = 0x80;
+    private static final int TEXT = 1;
+    private static final int BINARY = 2;
+    private static final int CLOSE = 8;
+    private static final int PING = 9;
+    private static final int PONG = 10;
+    private static final int SHORT_BYTES_MAX = 125;
+    private static final int LENGTH_IN_2_BYTES = 126;
+    private static final int LENGTH_IN_8_BYTES = 127;
+    private static final int MASK_BYTES = 4;
+
+    private final Connection connection;
+    private final DataOutputStream out;
+    private final ReentrantLock writing = new ReentrantLock();
+    private volatile @Nullable Subscriber subscriber;
+    private volatile boolean closeSent;
+
+    private ServerWebSocket(Connection connection) {
+        this.connection = connection;
+        this.out = new DataOutputStream(connection.out());
+    }
+
+    /**
+     * Answers a handshake, and returns when the subscription has ended.
+     *
+     * @throws ProblemException if the handshake or its query is refused
+     */
+    static void serve(Exchange exchange, Subscribers subscribers, DeliveredLog log, long silenceNanosMax)
+            throws IOException, InterruptedException {
+        String key = exchange.requestHeader("Sec-WebSocket-Key");
+        if (key == null || !exchange.head().method().equals("GET")
+                || !"websocket".equalsIgnoreCase(exchange.requestHeader("Upgrade"))
+                || !"13".equals(exchange.requestHeader("Sec-WebSocket-Version"))) {
+            throw ProblemException.badRequest(
+                    "this is a WebSocket, of version 13. GET /api/values reads the log without one");
+        }
+        Subscription subscription = subscribers.admit(exchange.head().query());
+        boolean binary = Stream.of(String.valueOf(exchange.requestHeader("Sec-WebSocket-Protocol")).split(","))
+                .anyMatch(offered -> offered.strip().equals(Frames.BINARY_PROTOCOL));
+        if (binary) {
+            exchange.setHeader("Sec-WebSocket-Protocol", Frames.BINARY_PROTOCOL);
+        }
+        exchange.setHeader("Sec-WebSocket-Accept", acceptOf(key));
+        exchange.upgrade("websocket");
+        exchange.connection().allowSilence();
+        ServerWebSocket socket = new ServerWebSocket(exchange.connection());
+        subscribers.subscribe(subscription, socket,
+                binary ? new Frames.Binary(socket, log)
+                        : new Frames.Json(socket, new ValueJson(JsonMapper.shared()), log),
+                silenceNanosMax, started -> socket.subscriber = started);
+        Subscriber started = socket.subscriber;
+        if (started != null) {
+            socket.listen(started, silenceNanosMax);
+        }
+    }
+
+    private static String acceptOf(String key) {
+        try {
+            return Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-1")
+                    .digest((key + ACCEPT_SUFFIX).getBytes(StandardCharsets.US_ASCII)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-1", e);
+        }
+    }
+
+    private void listen(Subscriber started, long endNanosMax) throws InterruptedException {
+        SubscriptionEnd.Kind why = SubscriptionEnd.Kind.DISCONNECTED;
+        try {
+            why = readControlFrames(started);
+        } catch (IOException e) {
+            connection.abort();
+        } finally {
+            started.stop(why);
+        }
+        started.awaitEnd(endNanosMax);
+    }
+
+    /** Returns how the client has ended the subscription. */
+    private SubscriptionEnd.Kind readControlFrames(Subscriber started) throws IOException {
+        DataInputStream in = new DataInputStream(connection.in());
+        while (true) {
+            int opcode = in.readUnsignedByte() - FINAL;
+            int length = in.readUnsignedByte() - MASKED;
+            if (opcode < CLOSE || opcode > PONG || length < 0 || length > SHORT_BYTES_MAX) {
+                return SubscriptionEnd.Kind.PROTOCOL_ERROR;
+            }
+            byte[] mask = new byte[MASK_BYTES];
+            byte[] payload = new byte[length];
+            in.readFully(mask);
+            in.readFully(payload);
+            for (int i = 0; i < length; i++) {
+                payload[i] ^= mask[i % MASK_BYTES];
+            }
+            switch (opcode) {
+                case PING -> send(PONG, payload, true);
+                case PONG -> started.ponged();
+                default -> {
+                    return SubscriptionEnd.Kind.DISCONNECTED;
+                }
+            }
+        }
+    }
+
+    private void send(int opcode, byte[] payload, boolean atOnce) throws IOException {
+        writing.lock();
+        try {
+            if (closeSent) {
+                return;
+            }
+            closeSent = opcode == CLOSE;
+            out.write(FINAL | opcode);
+            if (payload.length <= SHORT_BYTES_MAX) {
+                out.write(payload.length);
+            } else if (payload.length <= Character.MAX_VALUE) {
+                out.write(LENGTH_IN_2_BYTES);
+                out.writeShort(payload.length);
+            } else {
+                out.write(LENGTH_IN_8_BYTES);
+                out.writeLong(payload.length);
+            }
+            out.write(payload);
+            if (atOnce) {
+                out.flush();
+            }
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    @Override
+    public String id() {
+        return connection.source();
+    }
+
+    @Override
+    public boolean isOpen() {
+        return connection.isOpen() && !closeSent;
+    }
+
+    @Override
+    public void sendText(String frame) throws IOException {
+        send(TEXT, frame.getBytes(StandardCharsets.UTF_8), false);
+    }
+
+    @Override
+    public void sendBinary(ByteBuffer frame) throws IOException {
+        byte[] payload = new byte[frame.remaining()];
+        frame.get(payload);
+        send(BINARY, payload, true);
+    }
+
+    @Override
+    public void flush() throws IOException {
+        out.flush();
+    }
+
+    @Override
+    public void ping() throws IOException {
+        send(PING, new byte[0], true);
+    }
+
+    @Override
+    public void close(int code, String reason) throws IOException {
+        byte[] text = reason.replaceAll("[^ -~]", "?").getBytes(StandardCharsets.US_ASCII);
+        try {
+            send(CLOSE, ByteBuffer.allocate(Short.BYTES + text.length).putShort((short) code).put(text).array(), true);
+        } finally {
+            connection.expectEnd();
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** {@link io.synod.embedded.EmbeddedSynod} runs a replica inside the application. */
+@NullMarked
+package io.synod.embedded;
+
+import org.jspecify.annotations.NullMarked;

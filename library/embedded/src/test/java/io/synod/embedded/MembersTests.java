@@ -1,0 +1,116 @@
+package io.synod.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.synod.Replicated;
+import io.synod.Synod;
+import io.synod.cluster.HttpRole;
+import io.synod.cluster.HttpToken;
+import io.synod.protocol.seal.SealKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class MembersTests {
+
+    private static final Duration SOON = Duration.ofSeconds(60);
+
+    @TempDir
+    private Path directory;
+
+    private Path keys() throws IOException {
+        return Files.writeString(directory.resolve("keys"), SealKey.draw(1, new Random(1)).text());
+    }
+
+    @Test
+    void twoOfThreeGoOnAndAClientElsewhereSeesTheSame() throws Exception {
+        Path keys = keys();
+        Leftovers leftovers = new Leftovers();
+        try (Members members = new Members(directory, 3)) {
+            members.startAll(node -> node.keyFile(keys));
+            assertThat(Counter.at(members.synod(0)).call().add(1)).isEqualTo(1);
+            members.synod(0).close();
+            assertThat(Counter.at(members.synod(1)).call().add(1)).isEqualTo(2);
+            assertThat(Counter.at(members.start(0, node -> node.keyFile(keys))).read().sum()).isEqualTo(2);
+        }
+        assertThat(leftovers.newThreads()).isEmpty();
+        try (Members members = new Members(directory, 3)) {
+            members.startAll(node -> node.keyFile(keys));
+            try (Synod client = Synod.connect(
+                    Map.of("paxos.cluster.replicas", members.addresses(), "paxos.security.key-file",
+                            keys.toString()))) {
+                assertThat(Counter.at(client).call().add(1)).isEqualTo(3);
+            }
+        }
+    }
+
+    @Test
+    void aSingleNodeGrowsToThreeWithItsData() throws Exception {
+        try (Members members = new Members(directory, 3)) {
+            try (Synod single = EmbeddedSynod.open(members.directory(0))) {
+                Counter.at(single).call().add(500);
+            }
+            Path keys = keys();
+            members.startAll(node -> node.keyFile(keys));
+            assertThat(Counter.at(members.synod(2)).call().add(500)).isEqualTo(1_000);
+            await().atMost(SOON).untilAsserted(() -> assertThat(members.call(0, "/actuator/members", null).body())
+                    .contains("\"number\":2", "\"waitsFor\":null"));
+            members.synod(0).close();
+            assertThat(Counter.at(members.synod(1)).call().add(500)).isEqualTo(1_500);
+
+            SingleNodeTests.assertRefused(EmbeddedSynod.single().directory(members.directory(0)),
+                    "belongs to a cluster of 3 members");
+            members.synod(1).close();
+            SingleNodeTests.assertRefused(EmbeddedSynod.member(1, members.addresses()).directory(members.directory(0)),
+                    "holds the store of acceptor 0");
+        }
+    }
+
+    /** With tokens that it has none of, a member is given only what the cluster's key seals. That is all it needs. */
+    @Test
+    void aMemberThatMissedWhatAcceptorsTrimmedCatchesUpByTheKeyAlone() throws Exception {
+        Path keys = keys();
+        String token = "t".repeat(HttpToken.CHARS_MIN);
+        Path tokens = Files.writeString(directory.resolve("tokens"),
+                new HttpToken("ops", HttpRole.OPERATOR, HttpToken.hashOf(token)).entry());
+        UnaryOperator<EmbeddedSynod.Builder> guarded = node -> node.keyFile(keys).tokensFile(tokens);
+        try (Members members = new Members(directory, 3)) {
+            members.startAll(guarded);
+            Replicated<Counter> counter = Counter.at(members.synod(0));
+            counter.call().add(1);
+            members.synod(2).close();
+            for (int i = 0; i < 100; i++) {
+                counter.call().add(1);
+            }
+            String trim = "{\"instance\":" + counter.applied() + "}";
+            assertThat(members.call(0, "/actuator/trim", trim).statusCode()).isEqualTo(401);
+            await().atMost(SOON).untilAsserted(() -> assertThat(
+                    members.call(0, "/actuator/trim", trim, "Authorization", "Bearer " + token).statusCode())
+                    .isEqualTo(200));
+
+            Replicated<Counter> late = Counter.at(members.start(2, guarded));
+            await().atMost(SOON).until(() -> late.local().sum() == 101);
+            assertThat(late.call().add(1)).isEqualTo(102);
+        }
+    }
+
+    @Test
+    void aPortInUseIsNamedAndLeavesNoStore() {
+        try (Members members = new Members(directory, 1)) {
+            members.start(0, UnaryOperator.identity());
+            SingleNodeTests.assertRefused(
+                    EmbeddedSynod.member(0, members.addresses()).directory(directory.resolve("other")),
+                    "TCP port " + members.httpPort(0));
+            assertThat(directory.resolve("other")).doesNotExist();
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.synod.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.synod.Codec;
+import io.synod.Entry;
+import io.synod.LogReader;
+import io.synod.Position;
+import io.synod.RefusedException;
+import io.synod.Replicated;
+import io.synod.Synod;
+import io.synod.SynodException;
+import io.synod.protocol.seal.SealKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(60)
+class SingleNodeTests {
+
+    private static final Duration SOON = Duration.ofSeconds(20);
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void whatWasWrittenIsThereWhenTheDirectoryIsOpenedAgain() throws InterruptedException {
+        for (long expected = 500; expected <= 1_500; expected += 500) {
+            try (Synod synod = EmbeddedSynod.open(directory)) {
+                assertThat(Counter.at(synod).call().add(500)).isEqualTo(expected);
+                synod.log(Codec.TEXT).append("run " + expected).join();
+            }
+        }
+        try (Synod synod = EmbeddedSynod.open(directory); LogReader<String> reader = synod.log(Codec.TEXT).readAll()) {
+            for (String expected : List.of("run 500", "run 1000", "run 1500")) {
+                assertThat(reader.poll(SOON)).isNotNull().extracting(Entry::value).isEqualTo(expected);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void itOpensNoSocketAndLeavesNoThread(boolean durable) throws InterruptedException {
+        Leftovers leftovers = new Leftovers();
+        try (Synod synod = durable ? EmbeddedSynod.open(directory) : EmbeddedSynod.inMemory();
+                LogReader<byte[]> reader = synod.log(Codec.BYTES).readNew()) {
+            Replicated<Counter> counter = Counter.at(synod);
+            counter.call().add(1);
+            assertThat(counter.read().sum()).isEqualTo(1);
+            byte[] large = new byte[1 << 20];
+            new Random(1).nextBytes(large);
+            Position position = synod.log(Codec.BYTES).append(large, "a-key").join();
+            assertThat(synod.log(Codec.BYTES).append(large, "a-key").join()).isEqualTo(position);
+            assertThat(Objects.requireNonNull(reader.poll(SOON)).value()).isEqualTo(large);
+            assertThat(leftovers.newSockets()).isEmpty();
+            assertThat(leftovers.newThreads()).contains("paxos-loop");
+        }
+        assertThat(leftovers.newThreads()).isEmpty();
+    }
+
+    @Test
+    void nodesInMemoryShareNothing() {
+        try (Synod one = EmbeddedSynod.inMemory(); Synod other = EmbeddedSynod.inMemory()) {
+            assertThat(Counter.at(one).call().add(1)).isEqualTo(1);
+            assertThat(Counter.at(other).call().add(2)).isEqualTo(2);
+        }
+    }
+
+    /** To close a second channel to the lock file would release the first node's lock against other processes. */
+    @Test
+    void aDirectoryInUseIsRefusedAndStaysLocked() throws IOException {
+        try (Synod synod = EmbeddedSynod.open(directory)) {
+            Leftovers leftovers = new Leftovers();
+            assertThatThrownBy(() -> EmbeddedSynod.open(directory.resolve("acceptor/..")))
+                    .isInstanceOf(SynodException.class).hasMessageContaining("another node of this process uses");
+            assertThat(leftovers.newThreads()).allMatch(name -> name.equals("paxos-loop-2"));
+            if (Files.exists(Path.of("/proc/locks"))) {
+                assertThat(Files.readString(Path.of("/proc/locks")))
+                        .contains(":" + Files.getAttribute(directory.resolve("acceptor/lock"), "unix:ino") + " ");
+            }
+            assertThat(Counter.at(synod).call().add(1)).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aReaderIsToldThatTheNodeWasClosed() throws InterruptedException {
+        Synod synod = EmbeddedSynod.inMemory();
+        try (LogReader<String> reader = synod.log(Codec.TEXT).readAll()) {
+            assertThat(reader.poll(Duration.ofMillis(50))).isNull();
+            synod.close();
+            assertThatThrownBy(() -> reader.poll(SOON)).isInstanceOfSatisfying(RefusedException.class,
+                    refused -> assertThat(refused.reason()).isEqualTo(RefusedException.Reason.CLOSED));
+        }
+    }
+
+    @Test
+    void whatIsWrongIsSaidInOneLine() throws IOException {
+        assertRefused(EmbeddedSynod.single(), "either directory(...) or inMemory()");
+        assertRefused(EmbeddedSynod.single().inMemory().property("paxos.lerner.storage", "memory"),
+                "paxos.lerner.storage");
+        assertRefused(EmbeddedSynod.single().directory(Files.createFile(directory.resolve("a file"))), "a file");
+        assertRefused(EmbeddedSynod.member(3, "127.0.0.1:1,127.0.0.1:2").inMemory(), "paxos.id is '3'");
+        assertRefused(EmbeddedSynod.member(0, "127.0.0.1").inMemory(), "host:port");
+        assertRefused(EmbeddedSynod.member(0, "192.0.2.1:7500").inMemory(), "needs the cluster's key");
+        Path keys = Files.writeString(directory.resolve("keys"), SealKey.draw(1, new Random(1)).text());
+        assertRefused(EmbeddedSynod.member(0, "192.0.2.1:7500").directory(directory.resolve("new")).keyFile(keys),
+                "no address of this host");
+        assertThat(directory.resolve("new")).doesNotExist();
+        assertRefused(EmbeddedSynod.member(0, "127.0.0.1:1").inMemory().keyFile(directory.resolve("missing")),
+                "missing");
+    }
+
+    static void assertRefused(EmbeddedSynod.Builder node, String cause) {
+        assertThatThrownBy(node::start).isInstanceOf(SynodException.class).hasMessageContaining(cause)
+                .hasMessageNotContaining("\n");
+    }
+}

@@ -1,0 +1,164 @@
+package io.synod.embedded.internal.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.Codec;
+import io.synod.cluster.HttpRole;
+import io.synod.cluster.HttpToken;
+import io.synod.embedded.Members;
+import io.synod.node.problem.ProblemException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One member with tokens, called as programs call it. */
+@Timeout(60)
+class HttpPortTests {
+
+    private static final String OPERATOR = "o".repeat(HttpToken.CHARS_MIN);
+    private static final String READER = "r".repeat(HttpToken.CHARS_MIN);
+    private static final String AS_OPERATOR = "Authorization: Bearer " + OPERATOR + "\r\n";
+
+    @TempDir
+    private static Path directory;
+    private static Members members;
+    private static long instance;
+
+    @BeforeAll
+    static void start() throws IOException {
+        Path tokens = Files.write(directory.resolve("tokens"),
+                List.of(new HttpToken("ops", HttpRole.OPERATOR, HttpToken.hashOf(OPERATOR)).entry(),
+                        new HttpToken("app", HttpRole.READER, HttpToken.hashOf(READER)).entry()));
+        members = new Members(directory, 1);
+        instance = members.start(0, node -> node.tokensFile(tokens)).log(Codec.TEXT).append("hello").join().instance();
+    }
+
+    @AfterAll
+    static void stop() {
+        members.close();
+    }
+
+    private static String raw(String request) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), members.httpPort(0))) {
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
+            socket.shutdownOutput();
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+        }
+    }
+
+    private static HttpResponse<String> call(String token, String path, @Nullable String body) throws Exception {
+        return members.call(0, path, body, "Authorization", "Bearer " + token);
+    }
+
+    @Test
+    void eachCallTakesTheRoleThatItTakesAtAService() throws Exception {
+        assertThat(members.call(0, "/actuator/health/readiness", null).body()).isEqualTo("{\"status\":\"UP\"}");
+        for (String path : List.of("/actuator/paxos", "/api/values", "/peer/state", "/peer/log?from=1")) {
+            assertThat(members.call(0, path, null).statusCode()).as(path).isEqualTo(401);
+            assertThat(call(READER, path, null).statusCode()).as(path).isEqualTo(200);
+        }
+        assertThat(call("x" + READER, "/api/values", null).body()).contains("wrong-token");
+        assertThat(call(READER, "/actuator/backup", "{}").body()).contains("role-too-small");
+        assertThat(members.call(0, "/actuator/health/../paxos", null).statusCode()).isEqualTo(404);
+        assertThat(
+                members.call(0, "/api/values", null, "Authorization", "Bearer " + READER, "Origin", "http://a.example")
+                        .statusCode())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void whatIsWrongIsAnsweredByAProblem() throws Exception {
+        assertThat(call(READER, "/api/values?form=1", null).body()).contains("there is no parameter 'form'");
+        assertThat(call(OPERATOR, "/actuator/trim", "{").body()).contains("cannot be read as JSON");
+        assertThat(call(OPERATOR, "/actuator/members", "{\"level\":\"x\"}").body()).contains("whole number");
+        assertThat(call(OPERATOR, "/actuator/trim", " ".repeat(1 << 20)).body()).contains("at most 65536 bytes");
+        assertThat(raw("hello\r\n\r\n")).startsWith("HTTP/1.1 400 ");
+        assertThat(raw("GET /a%zz HTTP/1.1\r\n\r\n")).contains("RFC 3986");
+        assertThat(raw("GET / HTTP/1.1\r\n" + "a: b\r\n".repeat(10_000) + "\r\n")).contains("at most 16384 bytes");
+    }
+
+    @Test
+    void aCheckpointComesInChunksAndOneThatBreaksOffIsNotKept() throws Exception {
+        String put = "PUT /api/checkpoints/" + instance + "?name=%s HTTP/1.1\r\n" + AS_OPERATOR;
+        assertThat(raw(put.formatted("whole") + "Expect: 100-continue\r\nTransfer-Encoding: chunked\r\n\r\n"
+                + "3\r\nabc\r\n2\r\nde\r\n0\r\n\r\n")).startsWith("HTTP/1.1 100 ").contains("HTTP/1.1 201 ");
+        assertThat(call(READER, "/api/checkpoints/latest?name=whole", null).body()).isEqualTo("abcde");
+        for (String cut : List.of("Content-Length: 9\r\n\r\nabc", "Transfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n",
+                "Content-Length: 3\r\nContent-Length: 4\r\n\r\nabcd")) {
+            assertThat(raw(put.formatted("cut") + cut)).doesNotContain("HTTP/1.1 20");
+        }
+        assertThat(call(READER, "/api/checkpoints/latest?name=cut", null).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aWebSocketGetsTheLogAsTextAndIsClosedWhenItSpeaks() throws Exception {
+        BlockingQueue<String> events = new LinkedBlockingQueue<>();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            WebSocket socket = client.newWebSocketBuilder().header("Authorization", "Bearer " + READER)
+                    .buildAsync(URI.create("ws://127.0.0.1:" + members.httpPort(0) + "/ws/values?from=earliest"),
+                            new WebSocket.Listener() {
+                                @Override
+                                public @Nullable CompletionStage<?> onText(WebSocket ws, CharSequence text,
+                                        boolean last) {
+                                    events.add(text.toString());
+                                    ws.request(1);
+                                    return null;
+                                }
+
+                                @Override
+                                public @Nullable CompletionStage<?> onClose(WebSocket ws, int code, String reason) {
+                                    events.add(code + " " + reason);
+                                    return null;
+                                }
+                            })
+                    .join();
+            assertThat(events.take()).contains("\"value\":\"hello\"");
+            socket.sendText("anything", true).join();
+            assertThat(events.take()).isEqualTo("1003 nothing is to be sent here");
+            socket.abort();
+        }
+    }
+
+    @Test
+    void garbledRequestsAreReadOrRefusedAndNothingElse() {
+        byte[] sound = ("PUT /api/checkpoints/7?name=a%20b&x HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n\r\n"
+                + "3;e\r\nabc\r\n0\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+        Random random = new Random(1);
+        int read = 0;
+        for (int i = 0; i < 20_000; i++) {
+            byte[] garbled = sound.clone();
+            for (int changes = random.nextInt(3); changes >= 0; changes--) {
+                garbled[random.nextInt(garbled.length)] =
+                        random.nextBoolean() ? (byte) random.nextInt() : sound[random.nextInt(sound.length)];
+            }
+            InputStream in = new ByteArrayInputStream(garbled);
+            try {
+                assertThat(new RequestBody(RequestHead.read(in), in).readAllBytes().length).isLessThan(sound.length);
+                read++;
+            } catch (IOException | ProblemException e) {
+                assertThat(e).message().isNotBlank();
+            }
+        }
+        assertThat(read).isBetween(1_000, 19_000);
+    }
+}

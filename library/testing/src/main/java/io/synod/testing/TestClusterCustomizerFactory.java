@@ -1,0 +1,39 @@
+package io.synod.testing;
+
+import io.synod.Synod;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.support.BeanDefinitionBuilder;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.context.ContextConfigurationAttributes;
+import org.springframework.test.context.ContextCustomizer;
+import org.springframework.test.context.ContextCustomizerFactory;
+import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.test.context.TestContextAnnotationUtils;
+
+/** Adds the beans of {@link AutoConfigureSynod} before the starter looks for a {@link Synod}, so that it makes none. */
+final class TestClusterCustomizerFactory implements ContextCustomizerFactory {
+
+    private record Customizer(int members) implements ContextCustomizer {
+
+        @Override
+        public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
+            BeanDefinitionRegistry beans = (BeanDefinitionRegistry) context.getBeanFactory();
+            beans.registerBeanDefinition("synodTestCluster",
+                    BeanDefinitionBuilder.rootBeanDefinition(TestCluster.class, () -> TestCluster.start(members))
+                            .setDestroyMethodName("close").getBeanDefinition());
+            beans.registerBeanDefinition("synodOfTestCluster",
+                    BeanDefinitionBuilder
+                            .rootBeanDefinition(Synod.class, () -> context.getBean(TestCluster.class).synod())
+                            .addDependsOn("synodTestCluster").setPrimary(true).getBeanDefinition());
+        }
+    }
+
+    @Override
+    public @Nullable ContextCustomizer createContextCustomizer(Class<?> test,
+            List<ContextConfigurationAttributes> attributes) {
+        AutoConfigureSynod annotation = TestContextAnnotationUtils.findMergedAnnotation(test, AutoConfigureSynod.class);
+        return annotation == null ? null : new Customizer(annotation.members());
+    }
+}

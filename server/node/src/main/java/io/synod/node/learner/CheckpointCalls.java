@@ -1,0 +1,184 @@
+package io.synod.node.learner;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.synod.learner.LearnerSnapshot;
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.PositionGoneException;
+import io.synod.learner.storage.Checkpoint;
+import io.synod.learner.storage.CheckpointRefusedException;
+import io.synod.learner.storage.CheckpointStore;
+import io.synod.learner.storage.Checkpoints;
+import io.synod.learner.storage.LearnerStore;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An application stores what it has made of the log up to an instance, and begins there again later, with the log after it. The
+ * learner stores its own state at that instance beside it. Applications tell their checkpoints apart by a name, which may be
+ * empty. A refused call throws {@link ProblemException}. Thread-safe.
+ */
+public final class CheckpointCalls {
+
+    private static final int INSUFFICIENT_STORAGE = 507;
+
+    /**
+     * A checkpoint as it is told.
+     *
+     * @param name tells apart those of several applications; null for one without
+     * @param instance the last instance that it includes
+     * @param logId names the log
+     * @param time when it was stored
+     * @param bytes how many bytes it has
+     */
+    public record Described(@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String name, long instance,
+            String logId, String time, long bytes) {
+
+        public static Described of(Checkpoint checkpoint) {
+            return new Described(checkpoint.name().isEmpty() ? null : checkpoint.name(), checkpoint.instance(),
+                    checkpoint.logId().toString(), Instant.ofEpochMilli(checkpoint.timeMillis()).toString(),
+                    checkpoint.bytes());
+        }
+    }
+
+    /** @param isNew false if it has taken the place of another at the same instance */
+    public record Stored(Checkpoint checkpoint, boolean isNew) {}
+
+    /** Gives the bytes of a checkpoint, once it is known that the learner takes it. */
+    @FunctionalInterface
+    public interface Source {
+
+        /** @param replaced the checkpoint that is at the instance now; null if there is none */
+        InputStream open(@Nullable Checkpoint replaced) throws IOException;
+    }
+
+    private final DeliveredLog log;
+    private final @Nullable CheckpointStore checkpoints;
+    private final LearnerStore store;
+    private final Semaphore writing = new Semaphore(1);
+
+    public CheckpointCalls(DeliveredLog log, LearnerStore store, Checkpoints checkpoints) {
+        this.log = log;
+        this.checkpoints = checkpoints.store();
+        this.store = store;
+    }
+
+    /** Reads the instance that a path names. */
+    public static long instance(String named) {
+        try {
+            long instance = Long.parseLong(named);
+            if (instance >= 1) {
+                return instance;
+            }
+        } catch (NumberFormatException e) {
+            // A text that is no number is refused below.
+        }
+        throw ProblemException.badRequest("instance is '" + named + "'; must be a whole number from 1");
+    }
+
+    /** Returns the entity tag of a checkpoint, which is another one for each time that it is stored. */
+    public static String tag(Checkpoint checkpoint) {
+        return "\"" + checkpoint.logId() + "-" + checkpoint.timeMillis() + "\"";
+    }
+
+    /** Refuses a request that has the header {@code Content-Range}. */
+    public static void requireWhole(@Nullable String contentRange) {
+        if (contentRange != null) {
+            throw ProblemException
+                    .badRequest("a part of a checkpoint cannot be stored (Content-Range): send the whole of it");
+        }
+    }
+
+    /** Stores the whole of a checkpoint. */
+    public Stored put(String name, long instance, Source source) throws IOException {
+        CheckpointStore target = store(name);
+        if (!writing.tryAcquire()) {
+            throw ProblemException.overloaded("another checkpoint is being stored");
+        }
+        try {
+            target.requireKept(name, instance);
+            LearnerSnapshot state = state(target, instance);
+            Checkpoint replaced = target.at(name, instance);
+            return new Stored(target.put(name, state, source.open(replaced)), replaced == null);
+        } catch (CheckpointRefusedException e) {
+            String why = String.valueOf(e.getMessage());
+            throw switch (e.reason()) {
+                case OUTDATED -> ProblemException.conflict(ProblemType.OUTDATED, why);
+                case NO_ROOM -> new ProblemException(INSUFFICIENT_STORAGE, ProblemType.NO_ROOM, why);
+            };
+        } finally {
+            writing.release();
+        }
+    }
+
+    private LearnerSnapshot state(CheckpointStore target, long instance) throws IOException {
+        if (instance > log.last()) {
+            throw ProblemException.conflict(ProblemType.NOT_DELIVERED,
+                    "instance " + instance + " is not delivered here yet; the last is " + log.last());
+        }
+        try {
+            return new PositionStates(log, store, target).at(instance);
+        } catch (PositionGoneException e) {
+            throw ProblemException.gone(
+                    "what the log amounts to at instance " + instance + " cannot be built any more: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Lists checkpoints, the oldest first.
+     *
+     * @param all whether those of all names are listed
+     */
+    public List<Described> list(String name, boolean all) {
+        requireName(name);
+        if (checkpoints == null) {
+            return List.of();
+        }
+        return (all ? checkpoints.all() : checkpoints.all(name)).stream().map(Described::of).toList();
+    }
+
+    /** Returns the newest checkpoint of a name. */
+    public Checkpoint latest(String name) {
+        return found(store(name).newest(name), name, "");
+    }
+
+    /** Returns the checkpoint of a name at an instance. */
+    public Checkpoint at(String name, long instance) {
+        return found(store(name).at(name, instance), name, " at instance " + instance);
+    }
+
+    private static Checkpoint found(@Nullable Checkpoint checkpoint, String name, String where) {
+        if (checkpoint == null) {
+            throw ProblemException.notFound(ProblemType.NO_CHECKPOINT,
+                    "there is no checkpoint" + (name.isEmpty() ? "" : " named '" + name + "'") + where);
+        }
+        return checkpoint;
+    }
+
+    /** Writes the application's bytes of a checkpoint. */
+    public void writeTo(Checkpoint checkpoint, OutputStream out) throws IOException {
+        store(checkpoint.name()).writeTo(checkpoint, out);
+    }
+
+    private CheckpointStore store(String name) {
+        requireName(name);
+        if (checkpoints == null) {
+            throw ProblemException.conflict(ProblemType.NO_STORE,
+                    "this learner keeps nothing on disk (paxos.learner.storage=memory)");
+        }
+        return checkpoints;
+    }
+
+    private static void requireName(String name) {
+        if (!Checkpoint.isName(name)) {
+            throw ProblemException.badRequest(
+                    "name is '" + name + "'; must have at most " + Checkpoint.NAME_BYTES_MAX + " bytes in UTF-8");
+        }
+    }
+}

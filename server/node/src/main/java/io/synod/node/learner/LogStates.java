@@ -1,0 +1,58 @@
+package io.synod.node.learner;
+
+import io.synod.learner.LearnerSnapshot;
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.PositionGoneException;
+import io.synod.learner.storage.Checkpoints;
+import io.synod.learner.storage.LearnerStore;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** Builds what the log amounts to at the last delivered instance. With it the library follows the log by itself. Thread-safe. */
+public final class LogStates {
+
+    private static final long WAIT_MILLIS = 2_000;
+
+    private final DeliveredLog log;
+    private final PositionStates states;
+    private final Semaphore building = new Semaphore(1);
+
+    LogStates(DeliveredLog log, LearnerStore store, Checkpoints checkpoints) {
+        this.log = log;
+        this.states = new PositionStates(log, store, checkpoints.store());
+    }
+
+    /**
+     * Returns the log's id and the instance, 64 bits each, and then the state.
+     *
+     * @throws ProblemException if this learner cannot give the state now
+     */
+    public byte[] newest() throws IOException, InterruptedException {
+        if (log.isSuspect() || !log.logId().isKnown()) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
+                    "this learner delivers no log that can be followed");
+        }
+        LearnerSnapshot state = build();
+        ByteBuffer answer = ByteBuffer.allocate(2 * Long.BYTES + state.state().length());
+        state.state().writeTo(answer.putLong(state.logId().value()).putLong(state.instance()));
+        return answer.array();
+    }
+
+    private LearnerSnapshot build() throws IOException, InterruptedException {
+        if (!building.tryAcquire(WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+            throw ProblemException.overloaded("others ask for the state too");
+        }
+        try {
+            return states.at(log.last());
+        } catch (PositionGoneException e) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
+                    "the state cannot be built now: " + e.getMessage());
+        } finally {
+            building.release();
+        }
+    }
+}

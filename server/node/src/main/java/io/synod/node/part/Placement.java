@@ -1,0 +1,41 @@
+package io.synod.node.part;
+
+import static io.synod.cluster.PaxosProperties.OFFLOAD;
+
+import io.synod.cluster.ClientNode;
+import io.synod.role.Role;
+import io.synod.runtime.InProcessHost;
+import io.synod.runtime.NodeSettings;
+import io.synod.runtime.Transport;
+import io.synod.udp.UdpSettings;
+import java.net.InetSocketAddress;
+
+/**
+ * Where a replica and the clients beside it are. They hand each other datagrams in memory.
+ *
+ * @param host their place in the network inside this process
+ * @param hasSockets whether each also has a UDP socket, for the nodes in other processes
+ */
+public record Placement(InProcessHost host, boolean hasSockets) {
+
+    /** Returns a place of its own, for a node of a cluster that spans processes. */
+    public static Placement withSockets() {
+        return new Placement(new InProcessHost(), true);
+    }
+
+    /**
+     * Makes a client node here, which does not run yet. Its socket is at the replica's address, at a port that the system chooses.
+     *
+     * @param replica describes the cluster, by any of its replicas
+     */
+    public ClientNode newClient(NodeDescription replica, Role role) {
+        NodeSettings settings = ClientNode.settings(replica.cluster(), replica.datagramBytesMax())
+                .withQuorums(replica.quorums()).withContinuation(replica.continuation());
+        Transport socket = null;
+        if (hasSockets) {
+            socket = ClientNode.socket(UdpSettings.of(new InetSocketAddress(replica.udp().bind().getAddress(), 0))
+                    .withOffload(replica.properties().get(OFFLOAD), replica.datagramBytesMax()), replica.cluster());
+        }
+        return ClientNode.of(settings, replica.keys(), host.attach(settings.nodeId(), socket), role);
+    }
+}

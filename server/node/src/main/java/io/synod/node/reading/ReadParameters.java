@@ -1,0 +1,155 @@
+package io.synod.node.reading;
+
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.LogPosition;
+import io.synod.learner.log.PositionGoneException;
+import io.synod.node.problem.ProblemException;
+import io.synod.protocol.SessionId;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The query parameters of a request that reads the delivered log. A name that is not known is refused, as is one given twice: what
+ * is misspelled would otherwise be silently left out.
+ */
+public final class ReadParameters {
+
+    /** What {@link #start} understands. */
+    static final String FROM_ALLOWED = LogPosition.ALLOWED + ", or earliest, or latest";
+
+    private static final int SHOWN_CHARS_MAX = 60;
+
+    private final Map<String, String[]> given;
+
+    /**
+     * @param given the values of each name
+     * @param allowed the names that are understood
+     * @throws ProblemException for any other
+     */
+    public ReadParameters(Map<String, String[]> given, String... allowed) {
+        List<String> names = Arrays.asList(allowed);
+        given.forEach((name, values) -> {
+            if (!names.contains(name)) {
+                throw ProblemException.badRequest(
+                        "there is no parameter '" + name + "'; the parameters are " + String.join(", ",
+                                names));
+            }
+            if (values.length > 1) {
+                throw ProblemException.badRequest("parameter " + name + " is given " + values.length
+                        + " times; must be given once");
+            }
+        });
+        this.given = given;
+    }
+
+    private static ProblemException wrong(String name, String value, String allowed) {
+        String shown = value.length() <= SHOWN_CHARS_MAX ? value : value.substring(0, SHOWN_CHARS_MAX) + "...";
+        return ProblemException.badRequest(name + " is '" + shown + "'; must be " + allowed);
+    }
+
+    /** Returns the value of a parameter; null if it is not given. */
+    public @Nullable String text(String name) {
+        String[] values = given.get(name);
+        return values == null || values.length == 0 ? null : values[0];
+    }
+
+    /** {@code from}: where to begin. */
+    public Start start(DeliveredLog log, String otherwise) {
+        String from = text("from");
+        return switch (from == null ? otherwise : from) {
+            case "earliest" -> new Start(LogPosition.atStartOf(log.first()), true);
+            case "latest" -> new Start(LogPosition.atStartOf(log.last() + 1), false);
+            case String named -> {
+                LogPosition position = LogPosition.parse(named);
+                if (position == null) {
+                    throw wrong("from", named, FROM_ALLOWED);
+                }
+                yield new Start(position, false);
+            }
+        };
+    }
+
+    /** {@code client}: the session whose values are wanted, or null for all. */
+    @Nullable
+    public SessionId client() {
+        String text = text("client");
+        if (text == null) {
+            return null;
+        }
+        String[] parts = text.split("/", -1);
+        try {
+            if (parts.length == 2 && Long.parseLong(parts[0]) >= 1 && Integer.parseInt(parts[1]) >= 0) {
+                return new SessionId(Long.parseLong(parts[0]), Integer.parseInt(parts[1]));
+            }
+        } catch (NumberFormatException e) {
+            // Refused below.
+        }
+        throw wrong("client", text,
+                "a session: the instance and the ordinal of its opening, such as 17/0");
+    }
+
+    /** {@code log}: names the log that the position is one of; null if nothing is said. */
+    @Nullable
+    public String log() {
+        return text("log");
+    }
+
+    /** A number within bounds. */
+    public long number(String name, long otherwise, long min, long max) {
+        String text = text(name);
+        if (text == null) {
+            return otherwise;
+        }
+        try {
+            long number = Long.parseLong(text);
+            if (number >= min && number <= max) {
+                return number;
+            }
+        } catch (NumberFormatException e) {
+            // Refused below, like a number out of bounds.
+        }
+        throw wrong(name, text,
+                max == Long.MAX_VALUE ? min + " or more" : "between " + min + " and " + max);
+    }
+
+    /** A yes or no. */
+    public boolean flag(String name) {
+        String text = text(name);
+        return switch (text) {
+            case null -> false;
+            case "true", "" -> true;
+            case "false" -> false;
+            default -> throw wrong(name, text, "true or false");
+        };
+    }
+
+    /**
+     * Where to begin.
+     *
+     * @param position the position
+     * @param earliest whether it was asked for as the earliest: if that goes before it is read, the next is the earliest
+     */
+    public record Start(LogPosition position, boolean earliest) {
+
+        /**
+         * Reads from the start on.
+         *
+         * @throws PositionGoneException if the position is not retained any more
+         */
+        public LogPosition read(DeliveredLog log, int valuesMax, long bytesMax, DeliveredLog.ValueConsumer consumer) {
+            LogPosition from = position;
+            while (true) {
+                try {
+                    return log.read(from, valuesMax, bytesMax, consumer);
+                } catch (PositionGoneException e) {
+                    if (!earliest) {
+                        throw e;
+                    }
+                    from = LogPosition.atStartOf(log.first());
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.synod.node.reading;
+
+import io.synod.learner.ReadPoint;
+import io.synod.node.learner.ReadPoints;
+import io.synod.node.problem.ProblemException;
+import java.util.Map;
+
+/**
+ * Up to where the log is delivered at a learner.
+ *
+ * @param log names the log
+ * @param instance the last instance delivered; 0 if the log is empty
+ */
+public record ReadPosition(String log, long instance) {
+
+    /** As long as a client-service waits for an outcome, by default. */
+    private static final long WAIT_MILLIS_DEFAULT = 10_000;
+    private static final long WAIT_MILLIS_MAX = 60_000;
+
+    /**
+     * Waits for the linearizable read point, as long as the parameter {@code wait} says.
+     *
+     * @throws ProblemException if the query is wrong, or the learner does not get there
+     */
+    public static ReadPosition await(ReadPoints points, Map<String, String[]> query) throws InterruptedException {
+        ReadPoint point =
+                points.await(new ReadParameters(query, "wait").number("wait", WAIT_MILLIS_DEFAULT, 1, WAIT_MILLIS_MAX));
+        return new ReadPosition(point.logId().toString(), point.instance());
+    }
+}

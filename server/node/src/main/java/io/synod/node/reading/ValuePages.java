@@ -1,0 +1,171 @@
+package io.synod.node.reading;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.LogPosition;
+import io.synod.learner.log.LogWatch;
+import io.synod.learner.log.PositionGoneException;
+import io.synod.node.problem.ProblemException;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.SessionId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The delivered log, page by page. With {@code wait} an empty page is held back until there is something to tell, so a client
+ * that follows the log need not ask again and again. Thread-safe.
+ */
+public final class ValuePages {
+
+    private static final int LIMIT_DEFAULT = 100;
+    private static final int LIMIT_MAX = 10_000;
+    private static final long PAGE_BYTES_MAX = 1 << 20;
+    private static final long WAIT_MILLIS_MAX = 60_000;
+    /** How many values are looked at in one read for those of one session. */
+    private static final int VALUES_A_SCAN = 8_192;
+    /** How often the log is read in vain for one page; each read has bounds of its own. */
+    private static final int READS_MAX = 16;
+
+    /**
+     * A page of the log.
+     *
+     * @param logId names the log
+     * @param values the values, in order
+     * @param next where the next page begins; without values and up to {@code lastInstance}, where the search continues
+     * @param firstInstance the first instance that is retained
+     * @param lastInstance the last instance that was delivered
+     * @param stopped why nothing more will be delivered here; absent while more may be
+     * @param paused why nothing is delivered here for now; absent while deliveries go on
+     */
+    public record Page(
+            String logId,
+            List<DeliveredValue> values,
+            String next,
+            long firstInstance,
+            long lastInstance,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String stopped,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String paused) {}
+
+    /** The room in memory for one request's page. A request that waits for values holds none. */
+    public interface Room {
+
+        /** Takes the room, unless the request has it already; returns false if there is none. */
+        boolean enter() throws InterruptedException;
+
+        /** Gives the room back, if the request has it. */
+        void leave();
+    }
+
+    private final DeliveredLog log;
+    private final LogWatch watch;
+
+    public ValuePages(DeliveredLog log, LogWatch watch) {
+        this.log = log;
+        this.watch = watch;
+    }
+
+    /**
+     * Reads the page that a query asks for. The caller leaves the room when it has written the page.
+     *
+     * @throws ProblemException if the query is wrong, or there is no room
+     * @throws PositionGoneException if the page begins before what is retained
+     */
+    public Page page(Map<String, String[]> query, Room room) throws InterruptedException {
+        ReadParameters given = new ReadParameters(query, "from", "limit", "wait", "client", "log");
+        ReadParameters.Start start = given.start(log, "earliest");
+        Reader reader = new Reader(start, given.client(), (int) given.number("limit", LIMIT_DEFAULT, 1, LIMIT_MAX));
+        long waitMillis = given.number("wait", 0, 0, WAIT_MILLIS_MAX);
+        ReadProblems.requireSameLog(log, given.log(), start.position());
+        Page page = page(reader, Duration.ofMillis(waitMillis).toNanos(), room);
+        // The log may have become known while there was nothing to read.
+        ReadProblems.requireSameLog(log, given.log(), start.position());
+        return page;
+    }
+
+    private Page page(Reader reader, long waitNanos, Room room) throws InterruptedException {
+        long deadline = System.nanoTime() + waitNanos;
+        enter(room);
+        LogPosition next = reader.read(null);
+        if (reader.foundNothing() && waitNanos > 0) {
+            try (LogWatch.Follower follower = watch.follow(reader.client)) {
+                // What came before it followed.
+                next = reader.read(next);
+                // Instances that deliver nothing are passed by without an answer.
+                while (reader.foundNothing()) {
+                    room.leave();
+                    LogPosition more = follower.await(next, deadline - System.nanoTime());
+                    if (more == null) {
+                        break;
+                    }
+                    enter(room);
+                    next = reader.read(more);
+                }
+            }
+        }
+        return new Page(
+                log.logId().toString(), reader.values, next.toString(), log.first(), log.last(), log.stopped(),
+                log.paused());
+    }
+
+    private static void enter(Room room) throws InterruptedException {
+        if (!room.enter()) {
+            throw ProblemException.overloaded("too many pages are being read at this learner; try again later");
+        }
+    }
+
+    /** Reads the values of one page. */
+    private final class Reader {
+
+        private final ReadParameters.Start start;
+        private final @Nullable SessionId client;
+        private final int limit;
+        private final List<DeliveredValue> values = new ArrayList<>();
+        private boolean brokeOff;
+
+        Reader(ReadParameters.Start start, @Nullable SessionId client, int limit) {
+            this.start = start;
+            this.client = client;
+            this.limit = limit;
+        }
+
+        /** Whether there is nothing for this page up to the end of the log. */
+        boolean foundNothing() {
+            return values.isEmpty() && !brokeOff;
+        }
+
+        /**
+         * Reads from a position on, or from the start; ends with the first values, at the end of the log, or when enough was looked
+         * at in vain.
+         *
+         * @return where to continue
+         */
+        LogPosition read(@Nullable LogPosition from) {
+            int valuesMax = client == null ? limit : VALUES_A_SCAN;
+            LogPosition next = from == null
+                    ? start.read(log, valuesMax, PAGE_BYTES_MAX, this::add)
+                    : log.read(from, valuesMax, PAGE_BYTES_MAX, this::add);
+            for (int reads = 1; values.isEmpty() && next.instance() <= log.last(); reads++) {
+                if (reads == READS_MAX) {
+                    brokeOff = true;
+                    return next;
+                }
+                next = log.read(next, valuesMax, PAGE_BYTES_MAX, this::add);
+            }
+            if (client == null || values.size() < limit) {
+                return next;
+            }
+            // More was looked at than there is room for.
+            DeliveredValue last = values.getLast();
+            return new LogPosition(last.instance(), last.index() + 1);
+        }
+
+        private void add(long instance, int index, SessionId session, long number, Bytes value) {
+            if (values.size() < limit && (client == null || client.equals(session))) {
+                values.add(DeliveredValue.of(instance, index, session, number, value, null));
+            }
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.synod.benchmarks;
+
+import io.synod.benchmarks.harness.Child;
+import io.synod.benchmarks.harness.ClusterBenchmark;
+import io.synod.benchmarks.harness.Figure;
+import io.synod.benchmarks.harness.Jvm;
+import io.synod.benchmarks.harness.Point;
+import io.synod.benchmarks.harness.Results;
+import io.synod.benchmarks.harness.Span;
+import io.synod.benchmarks.harness.Testbed;
+import io.synod.benchmarks.harness.TestbedBenchmark;
+import io.synod.benchmarks.harness.Timing;
+import io.synod.benchmarks.parts.EmbeddedStart;
+import io.synod.cluster.Ranges;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.IntFunction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code tools/benchmarks/run embedded}. */
+@Command(name = "embedded", description = {
+        "Measures the start and the memory of a single embedded node, and compares three members with embedded JGroups-raft.",
+        "Callers in the process of the leader put and get by turns in a replicated map; all gets are linearizable. "
+                + "Run it under network/within for the MTU of Ethernet. Needs Linux."
+})
+final class EmbeddedBenchmark extends TestbedBenchmark {
+
+    private static final int MEMBERS = 3;
+    private static final int FIRST_PORT = 11_000;
+    private static final int STARTS = 5;
+    private static final List<String> SYSTEMS = List.of("Synod", "JGroups");
+
+    @Option(names = "--points", paramLabel = "CALLERSxBYTES", split = ",", defaultValue = "1x64,10x64,100x64",
+            description = "The loads. Default: ${DEFAULT-VALUE}.")
+    private List<Point> points = List.of();
+
+    @Option(names = "--storage", paramLabel = "memory|durable", split = ",", defaultValue = "durable",
+            description = "Where the members keep values. Default: ${DEFAULT-VALUE}.")
+    private List<ClusterBenchmark.Storage> storages = List.of();
+
+    @Option(names = "--turns", paramLabel = "N",
+            description = "How often each system is started and measured; 0 for the single node alone. Default: ${DEFAULT-VALUE}.")
+    private int turns = 3;
+
+    @Mixin
+    private Timing timing = Timing.seconds(5, 4);
+
+    @Override
+    protected void check() {
+        Ranges.within("--turns", turns, 0, 100);
+        points.forEach(point -> Ranges.within("--points", point.outstanding(), 1, 1_000));
+        timing.check();
+    }
+
+    @Override
+    protected void run(Testbed testbed) throws IOException, InterruptedException {
+        System.out.println("| single node | ms to the first value | idle MB beyond the JVM |\n|---|---|---|");
+        measureStarts(testbed, "inMemory()", start -> List.of());
+        measureStarts(testbed, "open, new", start -> List.of(testbed.directory().resolve("single-" + start)));
+        measureStarts(testbed, "open, again", start -> List.of(testbed.directory().resolve("single-" + start)));
+        System.out.println();
+        try (Results results = new Results("storage | callers", "operations/s", "Synod", "JGroups-raft")) {
+            for (int turn = 0; turn < turns; turn++) {
+                for (ClusterBenchmark.Storage storage : storages) {
+                    for (int column = 0; column < SYSTEMS.size(); column++) {
+                        measureMembers(testbed.directory(), storage, results, column);
+                    }
+                }
+            }
+        }
+    }
+
+    private static void measureStarts(Testbed testbed, String row, IntFunction<List<Path>> arguments)
+            throws IOException, InterruptedException {
+        List<String[]> starts = new ArrayList<>();
+        for (int start = 0; start < STARTS; start++) {
+            starts.add(testbed.start(Jvm.PLAIN, EmbeddedStart.class.getName(), arguments.apply(start)).await(Span.NONE)
+                    .strip().split(" "));
+        }
+        System.out.printf(Locale.ROOT, "| %s | %.0f | %.0f |%n", row,
+                Results.median(starts, start -> Long.parseLong(start[0])),
+                Results.median(starts, start -> Long.parseLong(start[1])));
+    }
+
+    private void measureMembers(Path parent, ClusterBenchmark.Storage storage, Results results, int column)
+            throws IOException, InterruptedException {
+        try (Testbed testbed = new Testbed(parent)) {
+            List<Child> members = new ArrayList<>();
+            for (int id = 0; id < MEMBERS; id++) {
+                members.add(testbed.start(PeerSystem.JVM, PeerSystem.PACKAGE + SYSTEMS.get(column) + "Member",
+                        List.of(id, FIRST_PORT, storage, Files.createDirectories(testbed.directory().resolve("" + id)))));
+                members.getLast().awaitText("ready\n");
+            }
+            // Members begin with code that is not compiled yet.
+            load(members, 0, Point.of(10), new Timing(timing.warmup().times(4), timing.duration()));
+            for (int i = 0; i < points.size(); i++) {
+                results.add(storage + " | " + points.get(i).outstanding(), column,
+                        load(members, i + 1, points.get(i), timing));
+            }
+        }
+    }
+
+    /** Tells all members a load, which only the leader runs, and returns its figure. */
+    private static Figure load(List<Child> members, int number, Point point, Timing times)
+            throws IOException, InterruptedException {
+        for (Child member : members) {
+            member.tell(number + " " + point.outstanding() + " " + point.valueBytes() + " " + times.warmup().millis()
+                    + " " + times.duration().millis());
+        }
+        StringBuilder output = new StringBuilder();
+        for (Child member : members) {
+            member.awaitText("done " + number + "\n");
+            output.append(member.output().substring(member.output().indexOf("load " + number + "\n")));
+        }
+        return Figure.read(output.toString());
+    }
+}
