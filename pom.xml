@@ -222,8 +222,10 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <configuration>
-            <!-- These apply where Maven runs on an older JDK and starts a javac, which ends before C2 would pay. -->
             <compilerArgs>
+              <!-- Linking the first concatenations of strings at run time would be a tenth of an embedded node's start. -->
+              <arg>-XDstringConcat=inline</arg>
+              <!-- These apply where Maven runs on an older JDK and starts a javac, which ends before C2 would pay. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-Xms256m</arg>

@@ -1,7 +1,6 @@
 package io.synod.cluster;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -54,7 +53,7 @@ public final class PropertyNames {
 
     /** Returns a name as all its spellings have it: the letters and digits of each part in lower case, and indexes. */
     static String uniform(String name) {
-        return name.replaceAll("[^A-Za-z0-9.\\[\\]]", "").toLowerCase(Locale.ROOT);
+        return keep(name, ".[]");
     }
 
     static String withoutIndex(String name) {
@@ -63,6 +62,18 @@ public final class PropertyNames {
 
     /** Returns only the letters and digits of a name, in lower case. */
     static String letters(String name) {
-        return name.replaceAll("[^A-Za-z0-9]", "").toLowerCase(Locale.ROOT);
+        return keep(name, "");
+    }
+
+    /** Keeps the letters and digits of ASCII, and some signs. A start asks for this hundreds of times, too often for a pattern. */
+    private static String keep(String name, String signs) {
+        StringBuilder kept = new StringBuilder(name.length());
+        for (int i = 0; i < name.length(); i++) {
+            char next = name.charAt(i);
+            if (next <= 'z' && Character.isLetterOrDigit(next) || signs.indexOf(next) >= 0) {
+                kept.append(Character.toLowerCase(next));
+            }
+        }
+        return kept.toString();
     }
 }

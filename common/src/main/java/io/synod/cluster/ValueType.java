@@ -148,7 +148,9 @@ public sealed interface ValueType<T> {
     private static long whole(String name, String text) {
         String digits = text.replaceAll("\\s", "");
         try {
-            return digits.matches("-?(0[xX]|#).*") ? Long.decode(digits) : new BigDecimal(digits).longValueExact();
+            // Loading BigDecimal would be a twentieth of an embedded node's start.
+            return digits.matches("[0-9]{1,18}") ? Long.parseLong(digits)
+                    : digits.matches("-?(0[xX]|#).*") ? Long.decode(digits) : new BigDecimal(digits).longValueExact();
         } catch (NumberFormatException | ArithmeticException ignored) {
             throw new ConfigurationException(name, text, "must be a whole number");
         }

@@ -110,7 +110,7 @@ public final class ServerNode implements AutoCloseable {
         storage.attach(new LoggedCommits(loop));
         transport.peers().setSilence(peer -> node.silentNanos(peer, System.nanoTime()));
         this.core = new NodeCore(description, identity, node, loop,
-                new KeyFollower(description.keys(), node, loop, new KeyLog()));
+                new KeyFollower(description.keys(), node, loop, new KeyLog()), !placement.hasSockets());
 
         if (acceptor != null) {
             parts.add(new AcceptorPart(core, acceptor));

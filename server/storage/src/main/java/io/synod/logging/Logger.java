@@ -12,18 +12,36 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Logger implements System.Logger {
 
-    private final System.Logger target;
+    private final String name;
+    private final Level least;
+    /** Is asked for with the first line, since that starts the JDK's logging, which takes long. */
+    private volatile System.@Nullable Logger target;
 
-    private Logger(String name) {
-        this.target = System.getLogger(name);
+    private Logger(String name, Level least) {
+        this.name = name;
+        this.least = least;
     }
 
     public static Logger of(Class<?> source) {
-        return new Logger(source.getName());
+        return named(source.getName());
     }
 
     public static Logger named(String name) {
-        return new Logger(name);
+        return new Logger(name, Level.ALL);
+    }
+
+    /** Returns a logger of the same name that writes only warnings and errors. */
+    public Logger quiet() {
+        return new Logger(name, Level.WARNING);
+    }
+
+    private System.Logger target() {
+        System.Logger found = target;
+        if (found == null) {
+            found = System.getLogger(name);
+            target = found;
+        }
+        return found;
     }
 
     public void debug(String line, @Nullable Object... arguments) {
@@ -60,21 +78,21 @@ public final class Logger implements System.Logger {
 
     @Override
     public String getName() {
-        return target.getName();
+        return name;
     }
 
     @Override
     public boolean isLoggable(Level level) {
-        return target.isLoggable(level);
+        return level.getSeverity() >= least.getSeverity() && target().isLoggable(level);
     }
 
     @Override
     public void log(Level level, @Nullable ResourceBundle bundle, String message, @Nullable Throwable thrown) {
-        target.log(level, bundle, message, thrown);
+        target().log(level, bundle, message, thrown);
     }
 
     @Override
     public void log(Level level, @Nullable ResourceBundle bundle, String format, Object... parameters) {
-        target.log(level, bundle, format, parameters);
+        target().log(level, bundle, format, parameters);
     }
 }

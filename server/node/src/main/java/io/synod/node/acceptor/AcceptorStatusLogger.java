@@ -10,11 +10,11 @@ import io.synod.runtime.OutputSink;
 /** Logs each change of the acceptor's status or of the condition that the acceptor waits for. */
 final class AcceptorStatusLogger implements OutputSink {
 
-    private static final Logger log = Logger.of(AcceptorStatusLogger.class);
-
+    private final Logger log;
     private final int id;
 
-    AcceptorStatusLogger(int id) {
+    AcceptorStatusLogger(int id, Logger log) {
+        this.log = log;
         this.id = id;
     }
 

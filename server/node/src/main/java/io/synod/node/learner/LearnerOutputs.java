@@ -31,11 +31,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class LearnerOutputs implements OutputSink {
 
-    private static final Logger log = Logger.of(LearnerOutputs.class);
 
     /** Under loss, gaps come by the hundred, so at most one line about repairs is logged in this time. */
     private static final long REPAIR_LINE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private final Logger log;
     private final Learner learner;
     private final DeliveredLog delivered;
     private final LearnerStore store;
@@ -47,7 +47,8 @@ final class LearnerOutputs implements OutputSink {
     private long repairLineNanos = System.nanoTime() - REPAIR_LINE_NANOS;
 
     LearnerOutputs(Learner learner, DeliveredLog delivered, LearnerStore store, TrimRequests trims,
-            ReadPoints reads, CatchUpClient catchUp) {
+            ReadPoints reads, CatchUpClient catchUp, Logger log) {
+        this.log = log;
         this.learner = learner;
         this.delivered = delivered;
         this.store = store;

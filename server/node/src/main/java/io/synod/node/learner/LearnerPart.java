@@ -115,7 +115,8 @@ public final class LearnerPart implements RolePart {
                     role.diskNearlyFull(nearlyFull);
                     log.pause(nearlyFull ? Learner.DISK_NEARLY_FULL : null);
                 }));
-        this.outputs = new LearnerOutputs(role, log, store, trimRequests, readPoints, catchUp);
+        this.outputs = new LearnerOutputs(role, log, store, trimRequests, readPoints, catchUp,
+                core.statusLog(LearnerOutputs.class));
         this.probe = new LearnerProbe(role, description.quorums());
     }
 

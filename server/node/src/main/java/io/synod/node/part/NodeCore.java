@@ -1,6 +1,7 @@
 package io.synod.node.part;
 
 import io.synod.cluster.KeyFollower;
+import io.synod.logging.Logger;
 import io.synod.runtime.EventLoop;
 import io.synod.runtime.Node;
 
@@ -13,6 +14,13 @@ import io.synod.runtime.Node;
  * @param node runs the roles
  * @param loop is the only way to the roles from other threads
  * @param keys the keys in use
+ * @param isQuiet whether routine changes of state are left out of the log, as they are for a node without a port
  */
 public record NodeCore(NodeDescription description, NodeIdentity identity, Node node, EventLoop loop,
-        KeyFollower keys) {}
+        KeyFollower keys, boolean isQuiet) {
+
+    /** Returns the logger for the changes of state of a role. */
+    public Logger statusLog(Class<?> source) {
+        return isQuiet ? Logger.of(source).quiet() : Logger.of(source);
+    }
+}

@@ -11,11 +11,11 @@ import io.synod.runtime.OutputSink;
 /** Logs when the proposer gains or loses leadership, or meets another log. Candidacies are logged at debug level. */
 final class ProposerStatusLogger implements OutputSink {
 
-    private static final Logger log = Logger.of(ProposerStatusLogger.class);
-
+    private final Logger log;
     private final int id;
 
-    ProposerStatusLogger(int id) {
+    ProposerStatusLogger(int id, Logger log) {
+        this.log = log;
         this.id = id;
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.cluster.ConfigurationException;
+import io.synod.logging.Logger;
 import io.synod.node.Logged;
 import io.synod.node.LoneNode;
 import io.synod.node.ServerNode;
@@ -103,7 +104,7 @@ class ProposerPartTests {
 
     @Test
     void theLogSaysWhoLeadsAndWhyLeadershipWasLost() {
-        ProposerStatusLogger log = new ProposerStatusLogger(1);
+        ProposerStatusLogger log = new ProposerStatusLogger(1, Logger.of(ProposerStatusLogger.class));
         Ballot ballot = new Ballot(7, 1, 255);
         log.accept(new LeadershipChanged(Proposer.State.CANDIDATE, Proposer.State.LEADER, ballot, 12, "promised"));
         log.accept(new LeadershipChanged(Proposer.State.LEADER, Proposer.State.FOLLOWER, ballot, 20,
