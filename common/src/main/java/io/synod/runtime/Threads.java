@@ -8,6 +8,18 @@ public final class Threads {
 
     private Threads() {}
 
+    /** Runs a stop as if the thread were not interrupted: a stop that skipped its waits would leave stores open. */
+    public static void despiteInterrupt(Runnable stop) {
+        boolean interrupted = Thread.interrupted();
+        try {
+            stop.run();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
     /** Waits up to a second for a thread to end. Returns at once for the calling thread, and for one that never began. */
     public static void awaitEnd(Thread thread) {
         if (thread.equals(Thread.currentThread())) {

@@ -10,6 +10,7 @@ import io.synod.internal.read.Learners;
 import io.synod.internal.read.LocalLog;
 import io.synod.internal.replicate.ObjectCopy;
 import io.synod.internal.replicate.ReplicatedObject;
+import io.synod.runtime.Threads;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -177,6 +178,10 @@ public final class Synod implements AutoCloseable {
     /** Lets go of everything that was made here, and stops an embedded replica. Values under way get an outcome. */
     @Override
     public void close() {
+        Threads.despiteInterrupt(this::stop);
+    }
+
+    private void stop() {
         List<AutoCloseable> closing;
         synchronized (this) {
             if (closed) {

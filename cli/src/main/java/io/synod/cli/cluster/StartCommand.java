@@ -69,7 +69,9 @@ public final class StartCommand implements Callable<Integer> {
                 .filter(service -> !plan.free().contains(service) && directory.living(service) == null).toList();
         List<String> faults = missing.isEmpty() ? List.of() : start(directory, plan, missing, existing == null);
         out.println(missing.isEmpty()
-                ? "nothing to start: " + count + " of " + type + " run"
+                ? "nothing to start: " + (type == NodeType.CLIENT && !plan.hasClientService()
+                        ? "the replica takes values itself, also at the port of client 0"
+                        : count + " of " + type + " run")
                 : "started " + String.join(" ", missing.stream().map(ServiceName::toString).toList()));
         out.flush();
         if (!faults.isEmpty()) {

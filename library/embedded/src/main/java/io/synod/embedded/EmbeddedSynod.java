@@ -98,7 +98,7 @@ public final class EmbeddedSynod {
             return property(PaxosProperties.TOKENS_FILE.name(), file.toString());
         }
 
-        /** Names the file of the token that this member shows to the others. Snapshots of objects take an operator's. */
+        /** Names the file of the token that this member shows when it catches up from a service that asks for tokens. */
         public Builder tokenFile(Path file) {
             return property(PaxosProperties.HTTP_TOKEN_FILE.name(), file.toString());
         }
@@ -117,6 +117,7 @@ public final class EmbeddedSynod {
 
         /**
          * Starts the node. It returns at once, also while other members are down; calls then wait for them until their deadline.
+         * On a disk that is too full to open the stores, it logs that and waits until there is room or the thread is interrupted.
          *
          * @throws SynodException in one line that names the cause, if the node cannot start. Nothing stays open then
          */

@@ -69,6 +69,20 @@ class SingleNodeTests {
     }
 
     @Test
+    void anInterruptedThreadReleasesTheDirectoryAllTheSame() {
+        Leftovers leftovers = new Leftovers();
+        try (Synod synod = EmbeddedSynod.open(directory)) {
+            Counter.at(synod).call().add(1);
+            Thread.currentThread().interrupt();
+        }
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(leftovers.newThreads()).isEmpty();
+        try (Synod synod = EmbeddedSynod.open(directory)) {
+            assertThat(Counter.at(synod).read().sum()).isEqualTo(1);
+        }
+    }
+
+    @Test
     void nodesInMemoryShareNothing() {
         try (Synod one = EmbeddedSynod.inMemory(); Synod other = EmbeddedSynod.inMemory()) {
             assertThat(Counter.at(one).call().add(1)).isEqualTo(1);
@@ -111,6 +125,7 @@ class SingleNodeTests {
         assertRefused(EmbeddedSynod.single().directory(Files.createFile(directory.resolve("a file"))), "a file");
         assertRefused(EmbeddedSynod.member(3, "127.0.0.1:1,127.0.0.1:2").inMemory(), "paxos.id is '3'");
         assertRefused(EmbeddedSynod.member(0, "127.0.0.1").inMemory(), "host:port");
+        assertRefused(EmbeddedSynod.member(0, "localhost:1,192.0.2.1:7500").inMemory(), "stands for the loopback");
         assertRefused(EmbeddedSynod.member(0, "192.0.2.1:7500").inMemory(), "needs the cluster's key");
         Path keys = Files.writeString(directory.resolve("keys"), SealKey.draw(1, new Random(1)).text());
         assertRefused(EmbeddedSynod.member(0, "192.0.2.1:7500").directory(directory.resolve("new")).keyFile(keys),

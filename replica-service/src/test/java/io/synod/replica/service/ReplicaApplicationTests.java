@@ -111,8 +111,9 @@ class ReplicaApplicationTests {
         NodeReport.Descriptor shown = replica.getBean(PaxosEndpoint.class).paxos().report();
         assertThat(shown.node().name()).isEqualTo("replica-0");
         assertThat(shown.peers()).extracting(NodeReport.PeerInfo::node).containsExactly("replica-1", "replica-2");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(replica.getBean(PaxosEndpoint.class).paxos().report().roles())
-                .containsOnlyKeys("acceptor", "proposer", "learner"));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(replica.getBean(PaxosEndpoint.class).paxos().report().roles())
+                        .containsOnlyKeys("acceptor", "proposer", "learner"));
     }
 
     /** Its acceptor votes: to restart it would cost a vote, and fix nothing. */

@@ -33,6 +33,7 @@ import io.synod.runtime.NodeSettings;
 import io.synod.runtime.OutputSink;
 import io.synod.runtime.StorageEngine;
 import io.synod.runtime.StoreUnusableException;
+import io.synod.runtime.Threads;
 import io.synod.runtime.Transport;
 import io.synod.udp.NameResolver;
 import io.synod.udp.PeerDirectory;
@@ -156,6 +157,7 @@ public final class ServerNode implements AutoCloseable {
     public static ServerNode start(NodeDescription description, Placement placement, ServiceCalls calls) {
         UdpTransport transport = new UdpTransport(new UdpEndpoint(description.udp()), peers(description));
         ServerNode node = null;
+        boolean started = false;
         try {
             // The socket comes first, so that a start under a wrong id leaves no stores of that id behind.
             if (placement.hasSockets()) {
@@ -165,14 +167,16 @@ public final class ServerNode implements AutoCloseable {
             node.loop().start("paxos-loop");
             node.runsLoop = true;
             node.loopStarted();
+            started = true;
             return node;
-        } catch (IOException | RuntimeException e) {
-            if (node != null) {
+        } catch (IOException e) {
+            throw new UdpBindException(description.udp().bind(), e);
+        } finally {
+            if (node == null) {
+                transport.close();
+            } else if (!started) {
                 node.close();
             }
-            transport.close();
-            throw e instanceof IOException failure ? new UdpBindException(description.udp().bind(), failure)
-                    : (RuntimeException) e;
         }
     }
 
@@ -197,7 +201,7 @@ public final class ServerNode implements AutoCloseable {
             stores.forEach(Runnable::run);
             throw new StoreUnusableException("the store in " + description.learnerDirectory() + " cannot be used: " + e,
                     e);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             stores.forEach(Runnable::run);
             throw e;
         }
@@ -261,6 +265,10 @@ public final class ServerNode implements AutoCloseable {
      */
     @Override
     public synchronized void close() {
+        Threads.despiteInterrupt(this::stop);
+    }
+
+    private void stop() {
         loopStops();
         loop().stop();
         try {

@@ -83,7 +83,7 @@ public final class StoreDirectory implements AutoCloseable {
             close(held, lockFile);
             throw new StoreUnusableException("the store in " + path + " cannot be used: " + e + "; "
                     + property(fresh) + " names the directory", e);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             close(held, lockFile);
             throw e;
         }

@@ -94,7 +94,8 @@ final class EmbeddedBenchmark extends TestbedBenchmark {
             List<Child> members = new ArrayList<>();
             for (int id = 0; id < MEMBERS; id++) {
                 members.add(testbed.start(PeerSystem.JVM, PeerSystem.PACKAGE + SYSTEMS.get(column) + "Member",
-                        List.of(id, FIRST_PORT, storage, Files.createDirectories(testbed.directory().resolve("" + id)))));
+                        List.of(id, FIRST_PORT, storage,
+                                Files.createDirectories(testbed.directory().resolve("" + id)))));
                 members.getLast().awaitText("ready\n");
             }
             // Members begin with code that is not compiled yet.

@@ -48,8 +48,9 @@ class EmbeddedIT {
                 "--synod.embedded.tokens-file=tokens", "--synod.token-file=ops.token")) {
             String[] asService = {"--paxos.security.key-file=cluster.keys", "--paxos.security.tokens-file=tokens",
                     "--paxos.security.http-token-file=ops.token"};
-            Files.write(directory.resolve("cluster.properties"), List.of("paxos.cluster.replicas=" + members.addresses(),
-                    "paxos.security.key-file=client.keys", "synod.token-file=ops.token"));
+            Files.write(directory.resolve("cluster.properties"),
+                    List.of("paxos.cluster.replicas=" + members.addresses(),
+                            "paxos.security.key-file=client.keys", "synod.token-file=ops.token"));
             members.startService(2, asService);
             members.start(0, 1);
             assertThat(members.store(1, "PUT", "/sky", "blue").status()).isEqualTo(200);

@@ -26,7 +26,8 @@ class GuideIT {
         String named = System.getenv("SYNOD_JAVA_21");
         Path usual = Path.of("/usr/lib/jvm");
         try (Stream<Path> homes =
-                named != null ? Stream.of(Path.of(named)) : Files.isDirectory(usual) ? Files.list(usual) : Stream.of()) {
+                named != null ? Stream.of(Path.of(named))
+                        : Files.isDirectory(usual) ? Files.list(usual) : Stream.of()) {
             return homes.filter(home -> (named != null || home.getFileName().toString().matches(".*\\b21\\b.*"))
                     && Files.isExecutable(home.resolve("bin/javac"))).findFirst();
         }

@@ -38,7 +38,8 @@ final class RegisterHistory {
         List<String> found = new ArrayList<>();
         Map<Long, String> values = new HashMap<>();
         Map<String, Long> versions = new HashMap<>();
-        Deque<Call> byEnd = new ArrayDeque<>(answered.stream().sorted(Comparator.comparingLong(Call::endedNanos)).toList());
+        Deque<Call> byEnd =
+                new ArrayDeque<>(answered.stream().sorted(Comparator.comparingLong(Call::endedNanos)).toList());
         long seen = 0;
         for (Call call : answered.stream().sorted(Comparator.comparingLong(Call::begunNanos)).toList()) {
             while (byEnd.getFirst().endedNanos() < call.begunNanos()) {

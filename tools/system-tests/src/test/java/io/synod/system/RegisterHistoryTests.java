@@ -9,7 +9,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RegisterHistoryTests {
 
     @ParameterizedTest
-    @CsvSource({"false, b, 2, 50, 0", "false, a, 1, 35, 0", "false, a, 1, 50, 1", "true, c, 2, 50, 2", "false, b, 3, 50, 1",
+    @CsvSource({"false, b, 2, 50, 0", "false, a, 1, 35, 0", "false, a, 1, 50, 1", "true, c, 2, 50, 2",
+            "false, b, 3, 50, 1",
             "false, never, 3, 50, 1"})
     void afterTwoPutsACallIsJudgedByWhatItSawAndWhen(boolean isPut, String value, long version, long begun,
             int violations) {

@@ -10,14 +10,12 @@ import java.util.concurrent.ThreadLocalRandom;
  * The learners that the library reads from. Thread-safe.
  *
  * @param all at least one
- * @param firstIsOwn whether the first is in this process. It is then asked before the others
  */
-public record Learners(List<LearnerCalls> all, boolean firstIsOwn) {
+public record Learners(List<LearnerCalls> all) {
 
     /** Returns learners in other processes, by their HTTP addresses. */
     public static Learners at(ServiceCalls calls, List<PeerAddress> addresses) {
-        return new Learners(addresses.stream().<LearnerCalls>map(address -> new HttpLearner(calls, address)).toList(),
-                false);
+        return new Learners(addresses.stream().<LearnerCalls>map(address -> new HttpLearner(calls, address)).toList());
     }
 
     public static Learners of(ClusterFile cluster) {
@@ -25,9 +23,9 @@ public record Learners(List<LearnerCalls> all, boolean firstIsOwn) {
                 cluster.addresses().layout().learnerNodes().stream().map(cluster::http).toList());
     }
 
-    /** Returns the number of the learner to begin with. Applications without one of their own spread over all. */
+    /** Draws the learner to begin with, so that applications spread over all learners. */
     int any() {
-        return firstIsOwn ? 0 : ThreadLocalRandom.current().nextInt(all.size());
+        return ThreadLocalRandom.current().nextInt(all.size());
     }
 
     /** Returns a learner by any number, which counts round. */

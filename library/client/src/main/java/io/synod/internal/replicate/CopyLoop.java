@@ -254,6 +254,7 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
         thread.interrupt();
         if (!isThisThread()) {
             Threads.awaitEnd(thread);
+            schedule.close();
         }
     }
 }

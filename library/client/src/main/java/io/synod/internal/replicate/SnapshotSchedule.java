@@ -2,13 +2,16 @@ package io.synod.internal.replicate;
 
 import io.synod.internal.Failure;
 import io.synod.protocol.LogId;
+import io.synod.runtime.Threads;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a copy gives learners a snapshot. A snapshot is due after a number of instances or bytes of the log. It is also due each day in
@@ -47,6 +50,8 @@ final class SnapshotSchedule {
     /** Nothing is done before this time, because the last snapshot could not be stored. */
     private volatile long pausedUntilNanos;
     private volatile long pauseNanos = RETRY_NANOS;
+    private volatile @Nullable Thread background;
+    private final CountDownLatch closed = new CountDownLatch(1);
     private long completedNanos;
     /** Is true if the next question to learners was put off. */
     private boolean isPutOff;
@@ -143,7 +148,9 @@ final class SnapshotSchedule {
                 lookLater();
                 return State.IDLE;
             }
-            TimeUnit.MILLISECONDS.sleep(TRY_MILLIS);
+            if (closed.await(TRY_MILLIS, TimeUnit.MILLISECONDS)) {
+                break;
+            }
         }
         pause();
         lookNanos = pausedUntilNanos;
@@ -160,7 +167,7 @@ final class SnapshotSchedule {
     }
 
     private void inBackground(Task task) {
-        Thread.ofVirtual().name("synod-" + name + "-snapshot").start(() -> {
+        background = Thread.ofVirtual().name("synod-" + name + "-snapshot").start(() -> {
             State next = State.IDLE;
             try {
                 next = task.run();
@@ -172,5 +179,14 @@ final class SnapshotSchedule {
                 state.set(next);
             }
         });
+    }
+
+    /** Waits a moment for a snapshot that is being stored, and tries no more after it. Any thread may call it. */
+    void close() {
+        closed.countDown();
+        Thread last = background;
+        if (last != null) {
+            Threads.awaitEnd(last);
+        }
     }
 }

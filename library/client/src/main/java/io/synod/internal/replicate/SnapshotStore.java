@@ -126,11 +126,10 @@ final class SnapshotStore {
 
     /** Gives a snapshot to two learners, or to the only one; returns how many keep it. */
     int store(Snapshot snapshot) throws InterruptedException {
-        long first = learners.firstIsOwn() ? 0 : snapshot.instance();
         int kept = 0;
         for (int i = 0; i < learners.all().size() && kept < COPIES; i++) {
             try {
-                learners.get(first + i).storeSnapshot(name, snapshot.instance(), snapshot.state());
+                learners.get(snapshot.instance() + i).storeSnapshot(name, snapshot.instance(), snapshot.state());
                 kept++;
             } catch (IOException ignored) {
                 // The next learner may take the snapshot. If none does, the schedule tries again later.

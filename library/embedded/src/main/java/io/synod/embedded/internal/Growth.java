@@ -47,6 +47,9 @@ final class Growth {
         }
         if (members.number() > 1 || members.acceptors().size() > 1
                 || members.acceptors().getFirst().id() != node.core().description().id()) {
+            if (members.acceptors().size() == 1) {
+                log.warn("The log has one member, though more are listed; 'synod members add' adds them: {}", others);
+            }
             tries.close();
             return;
         }

@@ -3,7 +3,6 @@ package io.synod.embedded.internal;
 import io.synod.internal.read.Disconnection;
 import io.synod.internal.read.LearnerCalls;
 import io.synod.learner.storage.Checkpoint;
-import io.synod.learner.storage.CheckpointStore;
 import io.synod.node.learner.CheckpointCalls;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.problem.ProblemException;
@@ -69,16 +68,12 @@ final class InProcessLearner implements LearnerCalls {
     }
 
     @Override
-    public Newest newestSnapshot(String object) throws IOException {
+    public Newest newestSnapshot(String object) throws IOException, InterruptedException {
         LearnerPart learner = learner();
-        CheckpointStore store = learner.checkpoints().store();
-        if (store == null) {
+        if (learner.checkpoints().store() == null) {
             return new Newest.KeepsNothing();
         }
-        Checkpoint newest = store.newest(object);
-        if (newest == null && learner.isCatchingUp()) {
-            throw new IOException("it still takes the log and the snapshots from another learner");
-        }
+        Checkpoint newest = learner.checkpointToBeginAt(object);
         return newest == null ? new Newest.None()
                 : new Newest.Has(newest.instance(),
                         Duration.ofMillis(System.currentTimeMillis() - newest.timeMillis()));
@@ -110,7 +105,7 @@ final class InProcessLearner implements LearnerCalls {
     public String howToStore(String object, String text) throws IOException {
         return "echo " + text + " | curl -fsS -T - 'http://MEMBER/api/checkpoints/" + learner().log().last() + "?name="
                 + URLEncoder.encode(object, StandardCharsets.UTF_8)
-                + "' at the HTTP port of each member. A single node has that port as member(0, \"127.0.0.1:7500\")";
+                + "' at a member's HTTP port, with an operator's token where it needs one. A single node has that port as member(0, \"127.0.0.1:7500\")";
     }
 
     @Override

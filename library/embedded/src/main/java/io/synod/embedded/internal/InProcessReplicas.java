@@ -92,7 +92,7 @@ public final class InProcessReplicas implements AutoCloseable {
                     () -> host.reaches(place.ofReplica) && !place.ofReplica.isPaused() ? place.replica : null));
         }
         return Replicas.synodOn(new Attachment(() -> Replicas.clientSettings(any),
-                role -> new Placement(host, false).newClient(any, role), new Learners(List.copyOf(learners), false),
+                role -> new Placement(host, false).newClient(any, role), new Learners(List.copyOf(learners)),
                 () -> {}));
     }
 

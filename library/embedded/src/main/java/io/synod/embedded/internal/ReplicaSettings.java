@@ -85,6 +85,11 @@ public record ReplicaSettings(int id, @Nullable String members, @Nullable Path d
         } catch (UnknownHostException e) {
             throw ID.refuse(id, "that member's host, '" + own.host() + "', is not known: " + e.getMessage());
         }
+        if (address.isLoopbackAddress() && ClusterAddresses.of(given).addresses().values().stream()
+                .anyMatch(ReplicaSettings::isElsewhere)) {
+            throw BIND_ADDRESS.refuse(null, "this member's host, '" + own.host() + "', stands for the loopback here ("
+                    + address.getHostAddress() + "), where the other members cannot reach it: set it to 0.0.0.0");
+        }
         if (!address.isLoopbackAddress() && given.find(KEY_FILE) == null && given.find(KEYS) == null
                 && !given.get(ALLOW_PLAINTEXT)) {
             throw KEY_FILE.refuse(null, "a member at " + own + " needs the cluster's key: keyFile(...) names a file"
@@ -99,5 +104,14 @@ public record ReplicaSettings(int id, @Nullable String members, @Nullable Path d
             // The system does not list its addresses, so binding decides.
         }
         return address;
+    }
+
+    /** A name that is not known yet is no name of this host's loopback. */
+    private static boolean isElsewhere(PeerAddress member) {
+        try {
+            return !InetAddress.getByName(member.host()).isLoopbackAddress();
+        } catch (UnknownHostException e) {
+            return true;
+        }
     }
 }

@@ -7,7 +7,6 @@ import io.synod.cluster.ServiceCalls;
 import io.synod.embedded.internal.http.HttpPort;
 import io.synod.internal.Failure;
 import io.synod.internal.attach.Attachment;
-import io.synod.internal.read.HttpLearner;
 import io.synod.internal.read.LearnerCalls;
 import io.synod.internal.read.Learners;
 import io.synod.node.ServerNode;
@@ -15,16 +14,13 @@ import io.synod.node.client.ClientPart;
 import io.synod.node.part.HttpTokens;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.part.Placement;
-import io.synod.protocol.NodeType;
 import io.synod.protocol.membership.Membership;
 import io.synod.runtime.InProcessHost;
 import io.synod.runtime.StoreUnusableException;
-import io.synod.udp.PeerAddress;
 import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import javax.net.ssl.SSLContext;
@@ -54,7 +50,6 @@ public final class Replicas {
             }
             EmbeddedReplica replica = new EmbeddedReplica(description, placement, calls);
             ends.push(replica::close);
-            List<LearnerCalls> learners = new ArrayList<>(List.of(own(replica)));
             if (port == null) {
                 requireAlone(replica.node());
             } else {
@@ -62,11 +57,10 @@ public final class Replicas {
                 ends.push(replica::endReaders);
                 port.serve(replica.node(), replica.subscribers());
                 ends.push(Growth.start(replica.node())::close);
-                learners.addAll(port.mayCallOthers() ? others(description, calls) : List.of());
             }
             return synodOn(new Attachment(() -> client, role -> placement.newClient(description, role),
-                    new Learners(List.copyOf(learners), true), () -> ends.forEach(Runnable::run)));
-        } catch (RuntimeException e) {
+                    new Learners(List.of(own(replica))), () -> ends.forEach(Runnable::run)));
+        } catch (RuntimeException | Error e) {
             ends.forEach(Runnable::run);
             throw e;
         }
@@ -84,16 +78,6 @@ public final class Replicas {
             }
             return replica;
         });
-    }
-
-    private static List<LearnerCalls> others(NodeDescription description, ServiceCalls calls) {
-        List<LearnerCalls> others = new ArrayList<>();
-        description.cluster().addresses().forEach((node, udp) -> {
-            if (node.id() != description.id()) {
-                others.add(new HttpLearner(calls, new PeerAddress(udp.host(), udp.port() + NodeType.HTTP_ABOVE_UDP)));
-            }
-        });
-        return others;
     }
 
     /** Without a port, a member of a larger cluster would wait for the others for ever. */

@@ -277,11 +277,45 @@ public final class CatchUpClient {
         }
     }
 
-    private static boolean copyCheckpoint(PeerSource peer, PeerSource.Beginning beginning, LearnerSnapshot taken,
+    /**
+     * Copies the newest checkpoint of a name that any peer has. Any thread may call.
+     *
+     * @param after only a checkpoint after this instance is copied
+     * @throws IOException if no checkpoint was copied, and a peer that may have one does not give it
+     */
+    public void fetchCheckpoint(String name, LogId logId, long after) throws IOException, InterruptedException {
+        CheckpointStore target = checkpoints.store();
+        List<Held> all = new ArrayList<>();
+        IOException silent = null;
+        for (URI address : addresses.get()) {
+            PeerSource peer = sourceAt.apply(address);
+            try {
+                peer.beginnings(logId).stream().filter(one -> one.name().equals(name) && one.instance() > after)
+                        .forEach(beginning -> all.add(new Held(peer, beginning)));
+            } catch (IOException e) {
+                silent = new IOException(address + " may have the checkpoint, and does not say: " + e.getMessage(), e);
+            }
+        }
+        all.sort(Comparator.comparingLong((Held held) -> held.beginning().instance()).reversed());
+        for (Held held : all) {
+            if (target == null || copyCheckpoint(held.peer(), held.beginning(), null, target)) {
+                return;
+            }
+            silent = new IOException(held.peer().peer() + " has the checkpoint, and does not give it");
+        }
+        if (silent != null) {
+            throw silent;
+        }
+    }
+
+    /** @param taken a snapshot that is at hand, and may be the one at the checkpoint's instance */
+    private static boolean copyCheckpoint(PeerSource peer, PeerSource.Beginning beginning,
+            @Nullable LearnerSnapshot taken,
             CheckpointStore target) throws InterruptedException {
         try {
             LearnerSnapshot state =
-                    beginning.instance() == taken.instance() ? taken : peer.snapshot(beginning.instance());
+                    taken != null && beginning.instance() == taken.instance() ? taken
+                            : peer.snapshot(beginning.instance());
             peer.checkpoint(beginning, bytes -> {
                 Checkpoint copied = target.put(beginning.name(), state, bytes);
                 log.info("Copied the checkpoint at instance {} ({} bytes) from {}", copied.instance(), copied.bytes(),

@@ -3,10 +3,11 @@ package io.synod.learner.peer;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ProtocolLimits;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,10 +26,10 @@ final class LogFrames {
         return batch.checksum() ^ Long.rotateLeft(instance, 40);
     }
 
-    static void write(long instance, Bytes batch, DataOutputStream out) throws IOException {
-        out.writeLong(instance);
-        out.writeLong(check(instance, batch));
-        out.writeInt(batch.length());
+    static void write(long instance, Bytes batch, OutputStream out) throws IOException {
+        // DataOutputStream is synchronized, and on Java 21 would pin a virtual thread's carrier while the peer does not read.
+        out.write(ByteBuffer.allocate(HEADER_BYTES).putLong(instance).putLong(check(instance, batch))
+                .putInt(batch.length()).array());
         out.write(batch.toByteArray());
     }
 

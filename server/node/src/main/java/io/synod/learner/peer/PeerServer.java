@@ -14,7 +14,6 @@ import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.protocol.Bytes;
 import java.io.BufferedOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URLEncoder;
@@ -69,7 +68,7 @@ public final class PeerServer {
             Delivered delivered = first(from);
             begin(exchange);
             try (OutputStream body = seals.seal(exchange);
-                    DataOutputStream out = new DataOutputStream(new BufferedOutputStream(body, BUFFER_BYTES))) {
+                    OutputStream out = new BufferedOutputStream(body, BUFFER_BYTES)) {
                 write(from, delivered, out);
                 out.flush();
                 PeerSeals.end(body);
@@ -79,7 +78,7 @@ public final class PeerServer {
         }
     }
 
-    private void write(long from, @Nullable Delivered first, DataOutputStream out) throws IOException {
+    private void write(long from, @Nullable Delivered first, OutputStream out) throws IOException {
         Delivered delivered = first;
         long written = 0;
         long instance = from;

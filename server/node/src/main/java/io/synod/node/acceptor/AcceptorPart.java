@@ -50,7 +50,8 @@ public final class AcceptorPart implements RolePart {
         EventLoop loop = core.loop();
         this.acceptor = acceptor;
         this.probe = new AcceptorProbe(role);
-        this.statusLogger = new AcceptorStatusLogger(core.description().id(), core.statusLog(AcceptorStatusLogger.class));
+        this.statusLogger =
+                new AcceptorStatusLogger(core.description().id(), core.statusLog(AcceptorStatusLogger.class));
         this.rejoins = new Rejoins(loop, role);
         long freeBytesMin = core.description().properties().get(ACCEPTOR_FREE_BYTES_MIN);
         this.watches = List.of(

@@ -9,6 +9,7 @@ import io.synod.learner.storage.CheckpointRefusedException;
 import io.synod.learner.storage.CheckpointStore;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.LearnerStore;
+import io.synod.logging.Logger;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import java.io.IOException;
@@ -17,6 +18,8 @@ import java.io.OutputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class CheckpointCalls {
 
     private static final int INSUFFICIENT_STORAGE = 507;
+    private static final long CLOSE_SECONDS_MAX = 5;
 
     /**
      * A checkpoint as it is told.
@@ -62,6 +66,7 @@ public final class CheckpointCalls {
     private final @Nullable CheckpointStore checkpoints;
     private final LearnerStore store;
     private final Semaphore writing = new Semaphore(1);
+    private final AtomicBoolean closed = new AtomicBoolean();
 
     public CheckpointCalls(DeliveredLog log, LearnerStore store, Checkpoints checkpoints) {
         this.log = log;
@@ -98,6 +103,9 @@ public final class CheckpointCalls {
     /** Stores the whole of a checkpoint. */
     public Stored put(String name, long instance, Source source) throws IOException {
         CheckpointStore target = store(name);
+        if (closed.get()) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "this learner is stopping");
+        }
         if (!writing.tryAcquire()) {
             throw ProblemException.overloaded("another checkpoint is being stored");
         }
@@ -114,6 +122,17 @@ public final class CheckpointCalls {
             };
         } finally {
             writing.release();
+        }
+    }
+
+    /** Waits for a checkpoint that is being stored, and takes no more: another node may open the directory next. */
+    void close() {
+        try {
+            if (!closed.getAndSet(true) && !writing.tryAcquire(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {
+                Logger.of(CheckpointCalls.class).warn("A checkpoint is still being stored while the learner stops");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LearnerOutputs implements OutputSink {
 
-
     /** Under loss, gaps come by the hundred, so at most one line about repairs is logged in this time. */
     private static final long REPAIR_LINE_NANOS = TimeUnit.SECONDS.toNanos(5);
 

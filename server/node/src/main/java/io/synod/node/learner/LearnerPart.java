@@ -29,6 +29,7 @@ import io.synod.learner.peer.CatchUpClient;
 import io.synod.learner.peer.PeerMembership;
 import io.synod.learner.peer.PeerSeals;
 import io.synod.learner.peer.PeerServer;
+import io.synod.learner.storage.Checkpoint;
 import io.synod.learner.storage.CheckpointStore;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.DurableLearnerStore;
@@ -52,6 +53,7 @@ import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The learner of a node, with its store, its delivered log, its checkpoints and its way to catch up. Thread-safe. */
 public final class LearnerPart implements RolePart {
@@ -254,6 +256,23 @@ public final class LearnerPart implements RolePart {
         return catchUp.isBusy();
     }
 
+    /**
+     * Returns the newest checkpoint of a name; null if there is none. Where the log here does not reach back to that checkpoint, or
+     * without one to its beginning, a newer checkpoint is first copied from another learner.
+     *
+     * @throws IOException if that is needed, and a learner that may have the checkpoint does not give it
+     */
+    public @Nullable Checkpoint checkpointToBeginAt(String name) throws IOException, InterruptedException {
+        CheckpointStore kept = checkpoints.store();
+        Checkpoint own = kept == null ? null : kept.newest(name);
+        long reached = own == null ? 0 : own.instance();
+        if (kept == null || reached + 1 >= log.first()) {
+            return own;
+        }
+        catchUp.fetchCheckpoint(name, log.logId(), reached);
+        return kept.newest(name);
+    }
+
     /** Serves the learners that catch up from this one. */
     public PeerServer peerServer() {
         return peerServer;
@@ -279,6 +298,7 @@ public final class LearnerPart implements RolePart {
     public void stop() {
         readPoints.end("the node is about to end");
         catchUp.stop();
+        checkpointCalls.close();
         diskWatch.close();
         log.close();
     }

@@ -37,7 +37,8 @@ public final class ProposerPart implements RolePart {
 
     public ProposerPart(NodeCore core, Proposer role) {
         this.probe = new ProposerProbe(role);
-        this.statusLogger = new ProposerStatusLogger(core.description().id(), core.statusLog(ProposerStatusLogger.class));
+        this.statusLogger =
+                new ProposerStatusLogger(core.description().id(), core.statusLog(ProposerStatusLogger.class));
         this.members = new MemberCalls(core.loop(), core.node(), role);
     }
 

@@ -23,7 +23,8 @@ public final class EmbeddedStart {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         long before = residentKilobytes();
         long begunNanos = System.nanoTime();
-        try (Synod synod = arguments.length == 0 ? EmbeddedSynod.inMemory() : EmbeddedSynod.open(Path.of(arguments[0]))) {
+        try (Synod synod =
+                arguments.length == 0 ? EmbeddedSynod.inMemory() : EmbeddedSynod.open(Path.of(arguments[0]))) {
             synod.log(Codec.TEXT).append("first").join();
             long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
             Thread.sleep(IDLE);

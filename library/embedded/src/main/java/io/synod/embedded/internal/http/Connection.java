@@ -25,7 +25,7 @@ final class Connection {
     private static final long LINGER_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
     private final Socket tcp;
-    private final long writeNanosMax;
+    private volatile long writeNanosMax;
     private final long openedNanos = System.nanoTime();
     private Socket socket;
     private InputStream in = InputStream.nullInputStream();
@@ -73,6 +73,11 @@ final class Connection {
     /** The caller's address, by number. */
     String source() {
         return tcp.getInetAddress().getHostAddress();
+    }
+
+    /** Sets how long a write may wait from now on. */
+    void limitWrites(long nanosMax) {
+        writeNanosMax = nanosMax;
     }
 
     void headWasRead() {

@@ -39,6 +39,7 @@ final class HttpGuard {
 
     private static final Logger log = Logger.of(HttpGuard.class);
     private static final String SCHEME = "bearer ";
+    private static final long STRANGER_WRITE_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
     private static final int TOO_MANY_REQUESTS = 429;
     private static final Set<String> SEALED =
             Set.of("/peer/log", "/peer/snapshot", "/peer/snapshots", "/peer/checkpoint", "/peer/checkpoints");
@@ -53,7 +54,6 @@ final class HttpGuard {
     private final @Nullable TokenRegistry tokens;
     /** Whether anyone who reaches the port may make every call. */
     private final boolean open;
-    private final boolean showsToken;
     private final boolean sealed;
     private final Set<String> ownHosts;
     private final FailedTries tries = new FailedTries();
@@ -65,7 +65,6 @@ final class HttpGuard {
         boolean loopback = description.udp().bind().getAddress().isLoopbackAddress();
         this.tokens = HttpTokens.inForce(properties) ? new TokenRegistry(properties, System::nanoTime) : null;
         this.open = tokens == null && (loopback || properties.get(ALLOW_OPEN_HTTP));
-        this.showsToken = properties.find(HTTP_TOKEN_FILE) != null;
         this.sealed = description.keys() != null;
         this.ownHosts = description.cluster().addresses().values().stream()
                 .map(address -> address.host().toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
@@ -73,7 +72,8 @@ final class HttpGuard {
             throw TOKENS_FILE.refuse(null, "without a cluster key, HTTP beyond the loopback needs tokens; "
                     + ALLOW_OPEN_HTTP + "=true allows it without, in a network that you trust");
         }
-        if (tokens != null && !showsToken && !sealed && description.layout().learners() > 1) {
+        if (tokens != null && properties.find(HTTP_TOKEN_FILE) == null && !sealed
+                && description.layout().learners() > 1) {
             throw HTTP_TOKEN_FILE.refuse(null, "members that ask for tokens and have no cluster key need a token to"
                     + " catch up from each other: tokenFile(...) names its file");
         }
@@ -82,10 +82,6 @@ final class HttpGuard {
         } else if (tokens != null && !loopback && !encrypted) {
             log.warn("HTTP is not encrypted: anyone who sees it on its way can read tokens and values");
         }
-    }
-
-    boolean mayCallOthers() {
-        return open || showsToken;
     }
 
     /** Reads a request, and answers it or has it answered. */
@@ -184,7 +180,12 @@ final class HttpGuard {
     private void requireRight(Exchange exchange, @Nullable Caller caller) {
         RequestHead head = exchange.head();
         HttpRole needed = HttpRights.needed(head.method(), head.path());
-        if (open || needed == null || sealed && HttpRights.reads(head.method()) && SEALED.contains(head.path())) {
+        if (open || needed == null) {
+            return;
+        }
+        if (caller == null && sealed && HttpRights.reads(head.method()) && SEALED.contains(head.path())) {
+            // A learner serves few transfers at a time, and this caller may be anyone.
+            exchange.connection().limitWrites(STRANGER_WRITE_NANOS_MAX);
             return;
         }
         String call = head.method() + " " + head.path();

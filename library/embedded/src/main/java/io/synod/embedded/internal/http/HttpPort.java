@@ -60,11 +60,6 @@ public final class HttpPort implements AutoCloseable {
         }
     }
 
-    /** Returns whether other members, if they are set up as this one, let it read their logs and snapshots. */
-    public boolean mayCallOthers() {
-        return guard.mayCallOthers();
-    }
-
     /** Begins to answer the calls to a replica. */
     public void serve(ServerNode node, Subscribers subscribers) {
         // The JSON library takes long to load, so the routes are made when the first call comes.

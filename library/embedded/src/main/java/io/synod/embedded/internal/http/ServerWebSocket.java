@@ -10,8 +10,8 @@ import io.synod.node.reading.Subscription;
 import io.synod.node.reading.SubscriptionEnd;
 import io.synod.node.reading.ValueJson;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -42,14 +42,15 @@ final class ServerWebSocket implements SubscriberSocket {
     private static final int MASK_BYTES = 4;
 
     private final Connection connection;
-    private final DataOutputStream out;
+    /** Is no {@code DataOutputStream}, which on Java 21 would pin the thread's carrier while the client does not read. */
+    private final OutputStream out;
     private final ReentrantLock writing = new ReentrantLock();
     private volatile @Nullable Subscriber subscriber;
     private volatile boolean closeSent;
 
     private ServerWebSocket(Connection connection) {
         this.connection = connection;
-        this.out = new DataOutputStream(connection.out());
+        this.out = connection.out();
     }
 
     /**
@@ -145,10 +146,10 @@ final class ServerWebSocket implements SubscriberSocket {
                 out.write(payload.length);
             } else if (payload.length <= Character.MAX_VALUE) {
                 out.write(LENGTH_IN_2_BYTES);
-                out.writeShort(payload.length);
+                out.write(ByteBuffer.allocate(Short.BYTES).putShort((short) payload.length).array());
             } else {
                 out.write(LENGTH_IN_8_BYTES);
-                out.writeLong(payload.length);
+                out.write(ByteBuffer.allocate(Long.BYTES).putLong(payload.length).array());
             }
             out.write(payload);
             if (atOnce) {

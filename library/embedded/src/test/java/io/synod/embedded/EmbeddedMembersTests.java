@@ -3,24 +3,28 @@ package io.synod.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.Codec;
+import io.synod.Log;
 import io.synod.Replicated;
 import io.synod.Synod;
 import io.synod.cluster.HttpRole;
 import io.synod.cluster.HttpToken;
 import io.synod.protocol.seal.SealKey;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
-class MembersTests {
+class EmbeddedMembersTests {
 
     private static final Duration SOON = Duration.ofSeconds(60);
 
@@ -101,6 +105,31 @@ class MembersTests {
             await().atMost(SOON).until(() -> late.local().sum() == 101);
             assertThat(late.call().add(1)).isEqualTo(102);
         }
+    }
+
+    @Test
+    void aMemberWhoseLogHasLostItsBeginningTakesAnObjectsSnapshotFromAnother() throws Exception {
+        try (Members members = new Members(directory, 3)) {
+            members.start(0, UnaryOperator.identity());
+            members.start(1, UnaryOperator.identity());
+            members.start(2, node -> node.property("paxos.learner.retention.bytes", "40MB"));
+            Counter.at(members.synod(0)).call().add(7);
+            Log<byte[]> log = members.synod(0).log(Codec.BYTES);
+            // The load ends when member 2 has lost the beginning, and has the log after the newest snapshot at member 0.
+            await().atMost(SOON).pollInterval(Duration.ofMillis(1)).until(() -> {
+                IntStream.range(0, 5).forEach(_ -> log.append(new byte[1 << 20]).join());
+                long first = last("firstInstance", members.call(2, "/api/values?from=latest", null));
+                return first > 1
+                        && last("instance", members.call(0, "/api/checkpoints?name=counter", null)) > first + 40;
+            });
+
+            assertThat(members.call(2, "/api/checkpoints?name=counter", null).body()).isEqualTo("[]");
+            assertThat(Counter.at(members.synod(2)).read().sum()).isEqualTo(7);
+        }
+    }
+
+    private static long last(String member, HttpResponse<String> json) {
+        return Long.parseLong(json.body().replaceFirst(".*\"" + member + "\":(\\d+).*", "$1"));
     }
 
     @Test
