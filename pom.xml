@@ -61,6 +61,8 @@
     <java.version>25</java.version>
     <!-- Tests, and with them the pass of the linters, have this version also where a module is compiled for an older one. -->
     <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
+    <!-- This check asks for "_", which Java 21 lacks, so the modules that are compiled for it turn the check off. -->
+    <synod.lint.unnamed>WARN</synod.lint.unnamed>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <archunit.version>1.5.0</archunit.version>
@@ -281,6 +283,7 @@
                     -XepOpt:NullAway:HandleTestAssertionLibraries=true \
                     -Xep:RemoveUnusedImports:WARN \
                     -Xep:WildcardImport:WARN \
+                    -Xep:UnnamedVariable:${synod.lint.unnamed} \
                     -Xep:AddressSelection:OFF \
                     -Xep:AnnotateFormatMethod:OFF \
                     -Xep:ArrayRecordComponent:OFF \

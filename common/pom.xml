@@ -16,6 +16,7 @@
   <properties>
     <!-- Applications run this module, on Java 21 or later. -->
     <maven.compiler.release>21</maven.compiler.release>
+    <synod.lint.unnamed>OFF</synod.lint.unnamed>
     <!-- All other modules wait for this one, so a core is free for C2 and for a second JVM of tests. -->
     <synod.lint.tier>4</synod.lint.tier>
     <synod.test.forks>2</synod.test.forks>

@@ -16,6 +16,7 @@
 
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
+    <synod.lint.unnamed>OFF</synod.lint.unnamed>
     <maven.install.skip>true</maven.install.skip>
   </properties>
 

@@ -17,6 +17,7 @@
   <properties>
     <!-- Applications run this module, on Java 21 or later. -->
     <maven.compiler.release>21</maven.compiler.release>
+    <synod.lint.unnamed>OFF</synod.lint.unnamed>
   </properties>
 
   <dependencies>

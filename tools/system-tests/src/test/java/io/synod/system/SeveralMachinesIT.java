@@ -135,22 +135,21 @@ class SeveralMachinesIT {
             section = section.replace("10.0.0." + (id + 1), ok(hosts.get(id), "hostname -i").strip());
         }
         List<String> blocks = BLOCK.matcher(section).results().map(block -> block.group(2)).toList();
-        assertThat(blocks).as("install, keys, cluster.yml, replica.yml, client.yml, start, try").hasSize(7);
+        assertThat(blocks).as("install, keys, cluster.yml, replica.yml, start, try").hasSize(6);
 
         ok(own, blocks.get(0) + blocks.get(1));
         own.copyFileToContainer(Transferable.of(blocks.get(2)), FOLDER + "/cluster.yml");
         own.copyFileToContainer(Transferable.of(blocks.get(3)), FOLDER + "/replica.yml");
-        own.copyFileToContainer(Transferable.of(blocks.get(4)), FOLDER + "/client.yml");
         String files = ok(own, "tar -c --exclude=ops.token --exclude='*.deb' . | base64 -w 0");
         for (int id = 0; id < HOSTS; id++) {
             ok(hosts.get(id), "base64 -d <<< '" + files + "' | tar -x\n" + blocks.get(0) + "ID=" + id + "\n"
-                    + blocks.get(5));
+                    + blocks.get(4));
         }
-        Await.until("the cluster takes values", SOON, () -> bash(own, "set -e\n" + blocks.get(6)).getExitCode() == 0,
+        Await.until("the cluster takes values", SOON, () -> bash(own, "set -e\n" + blocks.get(5)).getExitCode() == 0,
                 () -> hosts.stream().map(host -> bash(host, "tail -n 5 /var/log/*-?.log").getStdout()).toList()
                         .toString());
 
         hosts.getLast().getDockerClient().killContainerCmd(hosts.getLast().getContainerId()).exec();
-        assertThat(ok(own, blocks.get(6).replace("hello", "'still here'"))).contains("\thello", "\tstill here");
+        assertThat(ok(own, blocks.get(5).replace("hello", "'still here'"))).contains("\thello", "\tstill here");
     }
 }
