@@ -6,7 +6,6 @@ import io.synod.learner.storage.Checkpoint;
 import io.synod.node.learner.CheckpointCalls;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.problem.ProblemException;
-import io.synod.node.reading.Subscription;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -437,7 +437,8 @@ class DurableLearnerStoreTests {
         try (StoreRig _ = StoreRig.open(directory())) {
             assertThatThrownBy(() -> StoreRig.open(directory())).isInstanceOf(StoreUnusableException.class)
                     .hasMessageContaining(
-                            "paxos.learner.data-directory is '" + directory() + "', which another process");
+                            "paxos.learner.data-directory is '" + directory()
+                                    + "', which another node of this process");
         }
         assertThatThrownBy(() -> StoreRig.open(directory(), StoreRig.identity("theirs", 1)))
                 .isInstanceOf(StoreUnusableException.class)
