@@ -14,7 +14,7 @@ final class CongestionControl {
     private static final int WINDOW_BYTES_MIN = 16 << 10;
 
     /** A delay on the way to the peer counts as a queue from this length on; less is the jitter of busy hosts. */
-    private static final long QUEUE_NANOS = 4_000_000;
+    private static final long QUEUE_NANOS = 8_000_000;
 
     /** From this length on a queue ends fast growth in any case: heartbeats and votes wait in it too. */
     private static final long LONG_QUEUE_NANOS = 25_000_000;

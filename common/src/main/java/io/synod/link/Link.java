@@ -28,6 +28,14 @@ public final class Link implements LinkState {
     /** A sender that is silent for longer than its longest wait between probes has stopped. */
     private static final long RECEIVING_NANOS = 250_000_000;
 
+    /** On a shorter path fragments come in bursts, and a rest would be much of the time that a message takes. */
+    private static final long REST_ROUND_TRIP_NANOS_MIN = 1_000_000;
+
+    private static final long REST_NANOS = 500_000;
+
+    /** So many fragments take about one rest at 100 Mbit/s. */
+    private static final int REST_FRAGMENTS_MIN = 5;
+
     private final LinkPool pool;
     private final boolean toClient;
     private final RoundTrip roundTrip = new RoundTrip();
@@ -102,6 +110,15 @@ public final class Link implements LinkState {
      */
     public @Nullable RejectReason onFragment(LinkFrames frames, int position, long nowNanos) {
         return receiver.take(frames, position, nowNanos);
+    }
+
+    /**
+     * Returns how long the node may leave the peer's next fragments waiting, because they complete no message. A slow line
+     * brings fragments one by one, and to be woken for each costs more than all else that a node does with it.
+     */
+    public long restNanos() {
+        return receiver.fragmentsAwaited() >= REST_FRAGMENTS_MIN
+                && roundTrip.minNanos() >= REST_ROUND_TRIP_NANOS_MIN ? REST_NANOS : 0;
     }
 
     /** Returns the peer's next message, its type first; null if none is ready. */

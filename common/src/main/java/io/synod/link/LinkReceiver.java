@@ -197,6 +197,11 @@ final class LinkReceiver {
         return acknowledgement;
     }
 
+    /** How many fragments the message of the last fragment still lacks. */
+    int fragmentsAwaited() {
+        return current == null ? 0 : current.missing;
+    }
+
     boolean holdsAny() {
         return !held.isEmpty();
     }

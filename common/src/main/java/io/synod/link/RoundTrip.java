@@ -53,7 +53,7 @@ final class RoundTrip {
         heldStampMicros = stampMicros;
         heldSinceNanos = nowNanos;
         long sampleNanos = (long) (micros(nowNanos) - echoMicros) * NANOS_PER_MICRO;
-        // A node's time is that at which its round began, so a sample can be a little below zero.
+        // Stamps are rounded, and the clocks of two nodes run differently, so a sample can be a little below zero.
         if (echoMicros != LinkFrames.NO_ECHO && sampleNanos > -GRANULARITY_NANOS && sampleNanos <= SAMPLE_NANOS_MAX) {
             onSample(Math.max(sampleNanos, NANOS_PER_MICRO), nowNanos);
             onDelay(stampMicros - echoMicros);

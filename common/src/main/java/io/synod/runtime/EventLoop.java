@@ -14,12 +14,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Drives a {@link Node}, on one thread at a time: drain the socket, take the store's report, run the tasks in the mailbox, end the
- * round, send, and wait for the next datagram or deadline. It neither spins nor sleeps while there is work.
+ * round, send, and wait for the next datagram or deadline. It never spins, and sleeps only to let fragments gather.
  *
  * <pre>
  *   NEW ──run()──▶ RUNNING ──stop()──▶ STOPPED
@@ -42,6 +43,9 @@ public final class EventLoop implements Runnable, CommitReports {
     public static final int MAILBOX_TASKS_MAX = 4_096;
 
     private static final int TASKS_PER_ROUND_MAX = 256;
+
+    /** A loop that finds more datagrams at once is not woken too often, and a rest might overflow its buffer. */
+    private static final int REST_DATAGRAMS_MAX = 16;
     /** A waiting loop has a round at least this often, so that the time of its last round shows whether it runs. */
     private static final long WAIT_NANOS_MAX = 1_000_000_000L;
 
@@ -71,8 +75,11 @@ public final class EventLoop implements Runnable, CommitReports {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private volatile long lastRoundNanos;
     private final AtomicLong rounds = new AtomicLong();
-    /** The time of the round; as the next, only for the thread that drives. */
+    /** The time of the round; as the next three, only for the thread that drives. */
     private long roundNanos;
+    private int received;
+    private boolean hasReceived;
+
     private boolean hasSubstitute;
 
     /** A task that waits for its turn, and the future to complete if it never runs. */
@@ -170,8 +177,10 @@ public final class EventLoop implements Runnable, CommitReports {
                 return false;
             }
         }
+        rest();
         roundNanos = nanoClock.getAsLong();
-        int received = transport.receive(handler);
+        hasReceived = false;
+        received = transport.receive(handler);
         boolean reported = takeReport();
         int tasks = runTasks();
         if (received > 0 || tasks > 0 || reported || roundNanos - node.nextDeadlineNanos() >= 0) {
@@ -238,6 +247,15 @@ public final class EventLoop implements Runnable, CommitReports {
         ownership.giveUp();
     }
 
+    /** Lets the next fragments of a long message gather in the socket, so that one round takes several. */
+    private void rest() {
+        long nanos = node.takeRestNanos();
+        if (nanos > 0 && received <= REST_DATAGRAMS_MAX && mailboxTasks.get() == 0 && report.get() == null
+                && node.nextDeadlineNanos() > roundNanos) {
+            LockSupport.parkNanos(nanos);
+        }
+    }
+
     private void await() throws IOException {
         lastRoundNanos = roundNanos;
         long deadlineNanos = node.nextDeadlineNanos();
@@ -252,6 +270,11 @@ public final class EventLoop implements Runnable, CommitReports {
     }
 
     private boolean onDatagram(ByteBuffer datagram, SocketAddress source) {
+        if (!hasReceived) {
+            // With a time from before the drain, a loop that was preempted would measure round trips that are too short.
+            hasReceived = true;
+            roundNanos = nanoClock.getAsLong();
+        }
         return node.receive(datagram, source, roundNanos);
     }
 

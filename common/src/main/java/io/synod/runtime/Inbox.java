@@ -53,6 +53,7 @@ final class Inbox {
     private final NodeCounters counters;
     private final NodeRules rules;
     private long reassembliesDropped;
+    private long restNanos;
 
     Inbox(
             NodeSettings settings,
@@ -131,6 +132,7 @@ final class Inbox {
             }
         }
         links.activate(from);
+        restNanos = link.restNanos();
         for (Bytes joined = link.poll(); joined != null; joined = link.poll()) {
             actOnJoined(from, joined, true, nowNanos);
         }
@@ -184,6 +186,13 @@ final class Inbox {
         if (believed && newer && !endedLogs.include(told.logId(), known)) {
             node.adopt(told, nowNanos);
         }
+    }
+
+    /** Returns the {@linkplain Link#restNanos rest} that the last datagram of a link allows, once. */
+    long takeRestNanos() {
+        long nanos = restNanos;
+        restNanos = 0;
+        return nanos;
     }
 
     /** Drops messages of which no fragment has come for long. */

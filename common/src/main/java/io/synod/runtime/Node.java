@@ -350,6 +350,14 @@ public final class Node {
         return next;
     }
 
+    /**
+     * Returns for how many nanoseconds the loop may leave datagrams waiting, since a long message is arriving over a slow line.
+     * It returns that once, and then 0.
+     */
+    public long takeRestNanos() {
+        return inbox.takeRestNanos();
+    }
+
     /** Lets the roles send their last messages; afterwards the node does nothing more. */
     public void stop(long nowNanos) {
         if (isDead()) {

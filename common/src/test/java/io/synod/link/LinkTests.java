@@ -36,6 +36,7 @@ class LinkTests {
     /** Begins shortly before the stamps of microseconds wrap around. */
     private long nowNanos = (1L << 31) * 1_000 - 50 * MILLIS;
 
+    private long stepNanos = MILLIS / 2;
     private long instance;
 
     private Accept offer(int bytes) {
@@ -47,7 +48,7 @@ class LinkTests {
     }
 
     private void run(long millis) {
-        for (long end = nowNanos + millis * MILLIS; nowNanos < end; nowNanos += MILLIS / 2) {
+        for (long end = nowNanos + millis * MILLIS; nowNanos < end; nowNanos += stepNanos) {
             there.arrive(nowNanos);
             back.arrive(nowNanos);
             there.send(nowNanos);
@@ -82,6 +83,27 @@ class LinkTests {
 
         assertThat(receiver.received).containsExactly(large);
         assertThat(sender.repeatedBytes).isEqualTo(3L * CHUNK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 5})
+    void aReceiverRestsOnlyWithinALongMessageOnALongPath(long delayMillis) {
+        stepNanos = MILLIS / 10;
+        there.delayNanos = () -> delayMillis * MILLIS;
+        back.delayNanos = there.delayNanos;
+        for (int i = 0; i < 2; i++) {
+            offer(10);
+            run(50);
+        }
+        offer(1 << 20);
+        boolean rested = false;
+        while (receiver.received.size() < 3) {
+            run(1);
+            rested |= receiver.link.restNanos() > 0;
+        }
+
+        assertThat(rested).isEqualTo(delayMillis > 0);
+        assertThat(receiver.link.restNanos()).isZero();
     }
 
     @Test
