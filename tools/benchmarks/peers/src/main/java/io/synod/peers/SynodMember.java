@@ -1,9 +1,15 @@
 package io.synod.peers;
 
+import io.synod.Codec;
 import io.synod.Synod;
 import io.synod.embedded.EmbeddedSynod;
+import io.synod.protocol.NodeType;
 import io.synod.protocol.seal.SealKey;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Random;
 
@@ -20,8 +26,18 @@ public final class SynodMember {
                 .property("paxos.security.keys", SealKey.draw(1, new Random(port)).text());
         try (Synod synod = (arguments[2].equals("memory") ? member.inMemory() : member.directory(Path.of(arguments[3])))
                 .start()) {
-            // Member 0 stands for election first.
-            MemberLoads.serve(() -> id == 0, SynodPutGet.entriesAt(synod));
+            MemberLoads.serve(() -> leads(synod, port + id), SynodPutGet.entriesAt(synod));
+        }
+    }
+
+    private static boolean leads(Synod synod, int port) {
+        // Once a value is decided, there is a leader.
+        synod.log(Codec.TEXT).append("").join();
+        URI members = URI.create("http://127.0.0.1:" + (port + NodeType.HTTP_ABOVE_UDP) + "/actuator/members");
+        try (InputStream in = members.toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains("\"leads\":true");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }
