@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.Codec;
-import io.synod.Entry;
 import io.synod.LogReader;
 import io.synod.Position;
 import io.synod.RefusedException;
@@ -43,7 +42,7 @@ class SingleNodeTests {
         }
         try (Synod synod = EmbeddedSynod.open(directory); LogReader<String> reader = synod.log(Codec.TEXT).readAll()) {
             for (String expected : List.of("run 500", "run 1000", "run 1500")) {
-                assertThat(reader.poll(SOON)).isNotNull().extracting(Entry::value).isEqualTo(expected);
+                assertThat(Objects.requireNonNull(reader.poll(SOON)).value()).isEqualTo(expected);
             }
         }
     }

@@ -58,7 +58,7 @@ class EmbeddedIT {
             assertThat(at(synod, "status").out()).startsWith("Healthy");
             assertThat(at(synod, "members").out()).contains("replica-0", "replica-2");
             at(synod, "submit", "hello");
-            assertThat(at(synod, "tail", "--from", "earliest", "--no-follow").out()).contains("hello");
+            assertThat(at(synod, "tail", "--format", "json").out()).contains("hello");
             at(synod, "backup", "backup");
             assertThat(directory.resolve("backup")).isNotEmptyDirectory();
 

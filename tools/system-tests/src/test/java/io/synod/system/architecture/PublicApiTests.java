@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -36,6 +37,8 @@ class PublicApiTests {
     void itIsAsListed() throws IOException {
         List<String> lines = new ClassFileImporter().importPackages(PACKAGES).stream()
                 .filter(type -> PACKAGES.contains(type.getPackageName()))
+                .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC)
+                        || type.getModifiers().contains(JavaModifier.PROTECTED))
                 .map(JavaClass::reflect).filter(PublicApiTests::isVisible).flatMap(PublicApiTests::describe).sorted()
                 .toList();
         if (Boolean.getBoolean("synod.api.rewrite")) {

@@ -141,8 +141,8 @@ class HttpPortTests {
 
     @Test
     void garbledRequestsAreReadOrRefusedAndNothingElse() {
-        byte[] sound = ("PUT /api/checkpoints/7?name=a%20b&x HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n\r\n"
-                + "3;e\r\nabc\r\n0\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+        byte[] sound = String.join("\r\n", "PUT /api/checkpoints/7?name=a%20b&x HTTP/1.1", "Host: h",
+                "Transfer-Encoding: chunked", "", "3;e", "abc", "0", "", "").getBytes(StandardCharsets.US_ASCII);
         Random random = new Random(1);
         int read = 0;
         for (int i = 0; i < 20_000; i++) {
