@@ -251,7 +251,7 @@ public final class EventLoop implements Runnable, CommitReports {
     private void rest() {
         long nanos = node.takeRestNanos();
         if (nanos > 0 && received <= REST_DATAGRAMS_MAX && mailboxTasks.get() == 0 && report.get() == null
-                && node.nextDeadlineNanos() > roundNanos) {
+                && node.nextDeadlineNanos() > nanoClock.getAsLong() + nanos) {
             LockSupport.parkNanos(nanos);
         }
     }

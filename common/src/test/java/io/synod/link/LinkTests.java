@@ -97,11 +97,12 @@ class LinkTests {
         }
         offer(1 << 20);
         boolean rested = false;
-        while (receiver.received.size() < 3) {
+        for (int millis = 0; millis < 1_000; millis++) {
             run(1);
             rested |= receiver.link.restNanos() > 0;
         }
 
+        assertThat(receiver.received).hasSize(3);
         assertThat(rested).isEqualTo(delayMillis > 0);
         assertThat(receiver.link.restNanos()).isZero();
     }
