@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -53,13 +54,15 @@ public final class LocalCopy<T> {
         if (!type.isInterface()) {
             throw new IllegalArgumentException(type.getName() + " is no interface");
         }
-        StateCodecs codecs = new StateCodecs();
+        StateCodecs codecs = StateCodecs.forMethodsOf(type);
         List<Operation> operations = new ArrayList<>();
         for (Method method : type.getMethods()) {
             Command command = method.getAnnotation(Command.class);
             boolean isQuery = method.isAnnotationPresent(Query.class);
             boolean isOperation = command != null || isQuery || Modifier.isAbstract(method.getModifiers());
-            if (!isOperation || method.getDeclaringClass() == Snapshots.class) {
+            // The compiler copies the annotations to a bridge, which only calls the method that was declared again.
+            if (!isOperation || method.isBridge() || isOfObject(method)
+                    || method.getDeclaringClass() == Snapshots.class) {
                 continue;
             }
             if ((command != null) == isQuery) {
@@ -72,6 +75,13 @@ public final class LocalCopy<T> {
         }
         return new ObjectCopy<>(type, object, operations,
                 object instanceof Snapshots own ? new OwnSnapshots(own) : null);
+    }
+
+    /** A proxy answers these methods by itself, also where an interface declares them again. */
+    private static boolean isOfObject(Method method) {
+        return Arrays.stream(Object.class.getMethods()).anyMatch(own -> own.getName().equals(method.getName())
+                && Arrays.equals(own.getParameterTypes(), method.getParameterTypes()))
+                && !method.isAnnotationPresent(Command.class) && !method.isAnnotationPresent(Query.class);
     }
 
     /**

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -93,9 +94,20 @@ public final class ObjectCopy<T> {
                     default -> "replicated " + type.getSimpleName();
                 };
             }
-            return has(method) ? handler.call(method, given) : InvocationHandler.invokeDefault(self, method, given);
+            return has(method) ? handler.call(method, given) : callDefault(self, method, given);
         };
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, all));
+    }
+
+    /** The JDK's own way to call a default method works only where this library can see the interface. */
+    private static @Nullable Object callDefault(Object self, Method method, @Nullable Object[] arguments)
+            throws Throwable {
+        if (method.canAccess(self)) {
+            return InvocationHandler.invokeDefault(self, method, arguments);
+        }
+        Class<?> declaring = method.getDeclaringClass();
+        return MethodHandles.privateLookupIn(declaring, MethodHandles.lookup()).unreflectSpecial(method, declaring)
+                .asFixedArity().bindTo(self).invokeWithArguments(arguments);
     }
 
     /**

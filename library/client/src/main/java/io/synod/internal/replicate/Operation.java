@@ -37,7 +37,7 @@ public final class Operation {
         result = method.getReturnType() == void.class ? null
                 : codecs.of(method.getGenericReturnType(), where + ", result");
         signature = checksum(signatureText());
-        StateCodecs former = StateCodecs.ofFormat1();
+        StateCodecs former = codecs.inFormat1();
         formerSignature = checksum(name + Arrays.stream(types).map(type -> former.of(type, where)).toList());
         method.setAccessible(true);
     }

@@ -1,7 +1,6 @@
 package io.synod.internal.state;
 
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -12,16 +11,18 @@ final class Instances {
     private static final ClassValue<Optional<Constructor<?>>> BARE = new ClassValue<>() {
         @Override
         protected Optional<Constructor<?>> computeValue(Class<?> type) {
-            boolean hasOwn =
-                    Arrays.stream(type.getDeclaredConstructors()).anyMatch(one -> one.getParameterCount() == 0);
-            return hasOwn || hasTransientField(type) ? Optional.empty() : bareConstructor(type);
+            return hasPlainConstructor(type) || hasTransientField(type) ? Optional.empty() : bareConstructor(type);
         }
     };
 
     private Instances() {}
 
+    static boolean hasPlainConstructor(Class<?> type) {
+        return Arrays.stream(type.getDeclaredConstructors()).anyMatch(one -> one.getParameterCount() == 0);
+    }
+
     private static boolean hasTransientField(Class<?> type) {
-        return Arrays.stream(type.getDeclaredFields()).anyMatch(field -> Modifier.isTransient(field.getModifiers()))
+        return Arrays.stream(type.getDeclaredFields()).anyMatch(StateField::isLeftOut)
                 || (type.getSuperclass() != null && hasTransientField(type.getSuperclass()));
     }
 

@@ -26,6 +26,10 @@ final class ObjectCodec extends StateCodec {
     }
 
     void resolve(Shape shape, StateCodecs known) {
+        if (StateField.hasLogger(type) && !Instances.hasPlainConstructor(type)) {
+            throw new IllegalArgumentException("a " + type.getName()
+                    + " has a logger, so it needs a constructor without arguments; or make the logger static");
+        }
         for (Field field : StateField.all(type)) {
             StateField stored = StateField.of(field, shape.variables(), known);
             if (!stored.isConstant()) {

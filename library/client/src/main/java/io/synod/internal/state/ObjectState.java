@@ -22,11 +22,12 @@ public final class ObjectState {
         this.object = object;
         StateCodecs codecs = new StateCodecs();
         StateCodecs former = StateCodecs.ofFormat1();
+        var variables = Shape.of(object.getClass(), Map.of()).variables();
         for (Field field : StateField.all(object.getClass())) {
             try {
-                StateField known = StateField.of(field, Map.of(), codecs);
+                StateField known = StateField.of(field, variables, codecs);
                 descriptions.add(known.toString());
-                descriptions.add(StateField.of(field, Map.of(), former).toString());
+                descriptions.add(StateField.of(field, variables, former).toString());
                 // A constant is what the application made the object with.
                 if (!known.isConstant() && fields.put(known.name(), known) != null) {
                     throw new IllegalArgumentException("two fields are named " + known.name());

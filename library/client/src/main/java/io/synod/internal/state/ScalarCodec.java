@@ -2,11 +2,22 @@ package io.synod.internal.state;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.Currency;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -61,6 +72,20 @@ final class ScalarCodec extends StateCodec {
             out.writeNumber(value.toLocalDate().toEpochDay());
             out.writeNumber(value.toLocalTime().toNanoOfDay());
         }, in -> LocalDateTime.of(LocalDate.ofEpochDay(in.readNumber()), LocalTime.ofNanoOfDay(in.readNumber())));
+        add(null, Year.class, (out, value) -> out.writeNumber(value.getValue()), in -> Year.of((int) in.readNumber()));
+        add(null, YearMonth.class, (out, value) -> {
+            out.writeNumber(value.getYear());
+            out.writeNumber(value.getMonthValue());
+        }, in -> YearMonth.of((int) in.readNumber(), (int) in.readNumber()));
+        addAsText(MonthDay.class, MonthDay::parse);
+        addAsText(OffsetTime.class, OffsetTime::parse);
+        addAsText(OffsetDateTime.class, OffsetDateTime::parse);
+        addAsText(ZonedDateTime.class, ZonedDateTime::parse);
+        addAsText(ZoneId.class, ZoneId::of);
+        addAsText(ZoneOffset.class, ZoneOffset::of);
+        addAsText(Period.class, Period::parse);
+        addAsText(URI.class, URI::create);
+        addAsText(Currency.class, Currency::getInstance);
     }
 
     private final Class<?> type;
@@ -85,6 +110,11 @@ final class ScalarCodec extends StateCodec {
         if (primitive != null) {
             ALL.put(primitive, new ScalarCodec(primitive, true, any, reader::apply));
         }
+    }
+
+    /** Adds a type whose {@code toString} writes a standard form. */
+    private static <T> void addAsText(Class<T> type, Function<String, T> parser) {
+        add(null, type, (out, value) -> out.writeText(value.toString()), in -> parser.apply(in.readText()));
     }
 
     /** Returns the codec of a type; null if the type is no scalar. */

@@ -52,12 +52,23 @@ record Shape(Class<?> type, List<Shape> arguments) {
         };
     }
 
-    /** Returns what the type variables of the class stand for. */
+    /** Returns what the type variables of the class, and those of the types that it extends, stand for. */
     Map<TypeVariable<?>, Shape> variables() {
         TypeVariable<?>[] names = type.getTypeParameters();
         Map<TypeVariable<?>, Shape> bound = new HashMap<>();
         for (int i = 0; i < names.length && i < arguments.size(); i++) {
             bound.put(names[i], arguments.get(i));
+        }
+        List<Type> parents = new ArrayList<>(List.of(type.getGenericInterfaces()));
+        if (type.getGenericSuperclass() != null) {
+            parents.add(type.getGenericSuperclass());
+        }
+        for (Type parent : parents) {
+            try {
+                of(parent, bound).variables().forEach(bound::putIfAbsent);
+            } catch (IllegalArgumentException ignored) {
+                // A raw type leaves its parent's variables open, which is an error only where one of them is stored.
+            }
         }
         return bound;
     }

@@ -2,6 +2,7 @@ package io.synod.internal.state;
 
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -13,12 +14,27 @@ import org.jspecify.annotations.Nullable;
 public final class StateCodecs {
 
     private final Map<Shape, StateCodec> known = new HashMap<>();
+    private Map<TypeVariable<?>, Shape> variables = Map.of();
     private boolean isOfFormat1;
 
     /** Returns codecs that describe types as format 1 does, to recognize what was stored in that format. The usual codecs read both formats. */
     public static StateCodecs ofFormat1() {
         StateCodecs codecs = new StateCodecs();
         codecs.isOfFormat1 = true;
+        return codecs;
+    }
+
+    /** Returns codecs for the methods of an interface, whose types may have variables that the interface binds. */
+    public static StateCodecs forMethodsOf(Class<?> type) {
+        StateCodecs codecs = new StateCodecs();
+        codecs.variables = Shape.of(type, Map.of()).variables();
+        return codecs;
+    }
+
+    /** As {@link #ofFormat1}, with the same type variables as these codecs. */
+    public StateCodecs inFormat1() {
+        StateCodecs codecs = ofFormat1();
+        codecs.variables = variables;
         return codecs;
     }
 
@@ -34,7 +50,7 @@ public final class StateCodecs {
      */
     public StateCodec of(Type type, String where) {
         try {
-            return of(Shape.of(type, Map.of()), where);
+            return of(Shape.of(type, variables), where);
         } catch (IllegalArgumentException e) {
             String message = String.valueOf(e.getMessage());
             throw message.startsWith(where) ? e : new IllegalArgumentException(where + ": " + message, e);

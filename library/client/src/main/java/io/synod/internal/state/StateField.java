@@ -9,10 +9,14 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A field that belongs to the state. */
 final class StateField {
+
+    private static final Set<String> LOGGERS = Set.of("java.lang.System$Logger", "java.util.logging.Logger",
+            "org.slf4j.Logger", "org.apache.logging.log4j.Logger", "org.apache.commons.logging.Log");
 
     private final Field field;
     private final StateCodec codec;
@@ -29,16 +33,31 @@ final class StateField {
             Field[] own = part.getDeclaredFields();
             Arrays.sort(own, Comparator.comparing(Field::getName));
             for (Field field : own) {
-                if (field.isSynthetic()) {
+                if (field.isSynthetic() && !Modifier.isStatic(field.getModifiers())) {
                     throw new IllegalArgumentException(
                             type.getName() + " holds the object around it; make the class static or a record");
                 }
-                if (!Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers())) {
+                if (!Modifier.isStatic(field.getModifiers()) && !isLeftOut(field)) {
                     all.add(field);
                 }
             }
         }
         return all;
+    }
+
+    /** Returns whether a field of an object is no part of the state, so that only a constructor gives it a value. */
+    static boolean isLeftOut(Field field) {
+        return Modifier.isTransient(field.getModifiers()) || isLogger(field);
+    }
+
+    static boolean hasLogger(Class<?> type) {
+        return Arrays.stream(type.getDeclaredFields()).anyMatch(StateField::isLogger)
+                || type.getSuperclass() != null && hasLogger(type.getSuperclass());
+    }
+
+    private static boolean isLogger(Field field) {
+        return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
+                && LOGGERS.contains(field.getType().getName());
     }
 
     static StateField of(Field field, Map<TypeVariable<?>, Shape> variables, StateCodecs known) {
