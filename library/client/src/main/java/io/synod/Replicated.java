@@ -113,6 +113,11 @@ public final class Replicated<T> implements AutoCloseable {
         return object.applied();
     }
 
+    @Nullable
+    String whyFailed() {
+        return object.whyFailed();
+    }
+
     /** Lets this copy go; the others live on. Waits up to a second for commands of {@link #asyncWithNext}. */
     @Override
     public void close() {

@@ -37,7 +37,7 @@ public final class Synod implements AutoCloseable {
     private final Attachment attachment;
     private final Learners learners;
     private final Callbacks callbacks = new Callbacks();
-    private final List<AutoCloseable> open = new ArrayList<>();
+    private final List<Replicated<?>> open = new ArrayList<>();
     private @Nullable OwnNode values;
     private @Nullable OwnNode commands;
     private boolean closed;
@@ -168,6 +168,18 @@ public final class Synod implements AutoCloseable {
     public synchronized Statistics statistics() {
         return new Statistics(sum(Appender::decided), sum(Appender::refused), sum(Appender::unknown),
                 sum(Appender::bytesUnderWay));
+    }
+
+    /** Returns one line for each copy of a replicated object that has stopped here and is not closed. The line says why. */
+    public synchronized List<String> stoppedCopies() {
+        List<String> lines = new ArrayList<>();
+        for (Replicated<?> replicated : open) {
+            String why = replicated.whyFailed();
+            if (why != null) {
+                lines.add(why);
+            }
+        }
+        return lines;
     }
 
     private long sum(ToLongFunction<Appender> count) {

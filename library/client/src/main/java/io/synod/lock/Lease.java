@@ -3,7 +3,9 @@ package io.synod.lock;
 import io.synod.SynodException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
@@ -22,7 +24,7 @@ public final class Lease implements AutoCloseable {
     private final boolean renewed;
     /** Held while a renewal is sent, so that the log has them in the order of this process. */
     private final ReentrantLock sending = new ReentrantLock();
-    /** Counts renewals by hand, each of which outdates those before it. */
+    /** Counts the changes of the lease's length, each of which outdates the renewals before it. */
     private final AtomicLong term = new AtomicLong();
     private volatile long leaseMillis;
     private volatile long endNanos;
@@ -61,9 +63,19 @@ public final class Lease implements AutoCloseable {
         return fencingNumber;
     }
 
+    /** Whether the lock is known to be gone: it was closed, or the cluster has answered that it was lost. */
+    public boolean isOver() {
+        return over;
+    }
+
     /** Whether this process certainly holds the lock at this moment. */
     public boolean isHeld() {
         return !over && System.nanoTime() - endNanos < 0;
+    }
+
+    /** For how long this process certainly holds the lock without another renewal; zero if it does not hold it. */
+    public Duration remaining() {
+        return Duration.ofNanos(over ? 0 : Math.max(0, endNanos - System.nanoTime()));
     }
 
     /** Returns whether a grant still holds. It may have been made long ago; only a renewal says from when on it holds. */
@@ -116,8 +128,42 @@ public final class Lease implements AutoCloseable {
         return !over;
     }
 
+    /**
+     * Renews the lease by hand, and waits only so long for the answer. A renewal that is answered later still counts then.
+     *
+     * @return whether this process certainly holds the lock when the call returns
+     */
+    public boolean renew(Duration time, Duration wait) throws InterruptedException {
+        if (over) {
+            return false;
+        }
+        // Sending may wait for room, so another thread does it.
+        CompletableFuture<Void> answered = CompletableFuture.completedFuture(time.toMillis())
+                .thenComposeAsync(this::send, Thread::startVirtualThread);
+        try {
+            answered.get(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException | ExecutionException ignored) {
+            // Without an answer the lease ends when it would have ended anyway, which the result tells.
+        }
+        return isHeld();
+    }
+
+    private CompletableFuture<Void> send(long millis) {
+        sending.lock();
+        try {
+            long sentNanos = System.nanoTime();
+            long sentIn = beginTerm(sentNanos, millis);
+            return locks.renew(this, millis).thenAccept(held -> renewed(held, sentNanos, sentIn));
+        } finally {
+            sending.unlock();
+        }
+    }
+
     /** A shorter lease counts before it is sent: others may see it though this process never hears the outcome. */
     private synchronized long beginTerm(long sentNanos, long millis) {
+        if (millis == leaseMillis) {
+            return term.get();
+        }
         leaseMillis = millis;
         if (endOf(sentNanos, millis) - endNanos < 0) {
             extend(sentNanos, millis);
@@ -129,7 +175,7 @@ public final class Lease implements AutoCloseable {
         if (!held) {
             over = true;
             locks.forget(this);
-        } else if (sentIn == term.get()) {
+        } else if (sentIn == term.get() && endOf(sentNanos, leaseMillis) - endNanos > 0) {
             extend(sentNanos, leaseMillis);
         }
     }

@@ -222,9 +222,13 @@ public final class Locks implements AutoCloseable {
     /** Renews each lease that is due after a third of its time. */
     private void renewAll() {
         for (Lease lease : held) {
-            lease.renewIfDue(
-                    millis -> replicated.async(table -> table.renew(lease.key(), lease.fencingNumber(), millis)));
+            lease.renewIfDue(millis -> renew(lease, millis));
         }
+    }
+
+    /** Sends a renewal without waiting. The result tells whether the lock was still held. */
+    CompletableFuture<Boolean> renew(Lease lease, long millis) {
+        return replicated.async(table -> table.renew(lease.key(), lease.fencingNumber(), millis));
     }
 
     /** The lease was lost: there is nothing to renew or to release. */

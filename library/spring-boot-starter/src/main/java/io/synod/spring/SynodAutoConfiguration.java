@@ -39,8 +39,8 @@ public class SynodAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(name = "synodHealthIndicator")
         @ConditionalOnEnabledHealthIndicator("synod")
-        HealthIndicator synodHealthIndicator(Synod synod) {
-            return new SynodHealthIndicator(synod);
+        HealthIndicator synodHealthIndicator(Synod synod, ObjectProvider<HealthPart> parts) {
+            return new SynodHealthIndicator(synod, parts::stream);
         }
     }
 

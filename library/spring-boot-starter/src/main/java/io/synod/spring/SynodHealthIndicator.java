@@ -2,24 +2,41 @@ package io.synod.spring;
 
 import io.synod.Position;
 import io.synod.Synod;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
-/** Up while a learner can tell how far the log is, which takes a quorum of acceptors. */
+/** Up while a learner can tell how far the log is, which takes a quorum of acceptors, and no copy or adapter has failed. */
 final class SynodHealthIndicator extends AbstractHealthIndicator {
 
     private static final long ANSWER_SECONDS_MAX = 2;
 
     private final Synod synod;
+    private final Supplier<Stream<HealthPart>> parts;
 
-    SynodHealthIndicator(Synod synod) {
+    SynodHealthIndicator(Synod synod, Supplier<Stream<HealthPart>> parts) {
         super("the cluster does not tell how far the log is");
         this.synod = synod;
+        this.parts = parts;
     }
 
     @Override
     protected void doHealthCheck(Health.Builder builder) throws Exception {
+        List<String> problems = new ArrayList<>(synod.stoppedCopies());
+        for (HealthPart part : parts.get().toList()) {
+            String problem = part.problem();
+            if (problem != null) {
+                problems.add(problem);
+            }
+        }
+        if (!problems.isEmpty()) {
+            builder.down().withDetail("problems", problems);
+            return;
+        }
         Position position = synod.position().get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
         builder.up().withDetail("log", position.log()).withDetail("instance", position.instance());
     }

@@ -1,10 +1,14 @@
 package io.synod.spring;
 
+import io.synod.SynodException;
 import io.synod.lock.Lease;
 import io.synod.lock.Locks;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.ConcurrentModificationException;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -19,11 +23,18 @@ public final class SynodLock implements DistributedLock {
 
     private static final Duration WITHOUT_END = Duration.ofNanos(Long.MAX_VALUE);
 
+    /** A lease ends soon when no more than one part in so many of its time is left. */
+    private static final int SOON_PARTS = 10;
+
     private final Locks locks;
     private final String key;
     private final Duration lease;
     private final Set<SynodLock> held;
     private final ReentrantLock here = new ReentrantLock();
+
+    /** How often threads held the lock when they were told that it is lost, since they may still unlock that often. */
+    private final Map<Thread, Integer> lostHolds = Collections.synchronizedMap(new WeakHashMap<>());
+
     private @Nullable Lease current;
 
     SynodLock(Locks locks, String key, Duration lease, Set<SynodLock> held) {
@@ -95,10 +106,9 @@ public final class SynodLock implements DistributedLock {
         boolean acquired = false;
         try {
             Lease before = current;
+            acquired = before != null && isStillHeld(before, wait, timeToLive);
             // One that was not renewed in time may be free still; to ask for it anew would be to wait for oneself.
-            if (before != null && (before.isHeld() || before.renew(timeToLive))) {
-                acquired = true;
-            } else {
+            if (before == null || !acquired && before.isOver()) {
                 Duration left = wait.minusNanos(System.nanoTime() - begun);
                 Lease lease = locks.tryAcquire(key, left.isNegative() ? Duration.ZERO : left, timeToLive, renewed);
                 acquired = lease != null;
@@ -111,8 +121,53 @@ public final class SynodLock implements DistributedLock {
         } finally {
             if (!acquired) {
                 here.unlock();
+                giveUpIfLost();
             }
         }
+    }
+
+    /**
+     * Ends the earlier holds of this thread if their lease is over. A leader that is told so does not unlock, and would otherwise
+     * keep the lock for ever once it has been elected again.
+     */
+    private void giveUpIfLost() {
+        if (!here.isHeldByCurrentThread()) {
+            return;
+        }
+        Lease lapsed = current;
+        if (lapsed == null || lapsed.isHeld()) {
+            return;
+        }
+        current = null;
+        held.remove(this);
+        lostHolds.put(Thread.currentThread(), here.getHoldCount());
+        while (here.isHeldByCurrentThread()) {
+            here.unlock();
+        }
+        // The release may have to wait for room, which a process that is cut off does not get.
+        Thread.startVirtualThread(() -> {
+            try {
+                lapsed.close();
+            } catch (SynodException ignored) {
+                // The locks are closed or have stopped, so nothing renews the lease.
+            }
+        });
+    }
+
+    /**
+     * Asks the cluster, for no longer than the wait, if the lease is over or would end soon. A leader that locks again at each
+     * heartbeat so finds out that it is cut off before another process can have the lock.
+     */
+    private static boolean isStillHeld(Lease before, Duration wait, Duration timeToLive) throws InterruptedException {
+        Duration soon = timeToLive.dividedBy(SOON_PARTS);
+        if (before.remaining().compareTo(wait.compareTo(soon) < 0 ? wait : soon) > 0 && before.isHeld()) {
+            return true;
+        }
+        if (!wait.equals(WITHOUT_END)) {
+            // A call without a wait still needs the time for one answer.
+            return before.renew(timeToLive, wait.isPositive() ? wait : soon);
+        }
+        return before.renew(timeToLive);
     }
 
     /**
@@ -123,6 +178,14 @@ public final class SynodLock implements DistributedLock {
      */
     @Override
     public void unlock() {
+        Integer lost = here.isHeldByCurrentThread() ? null : lostHolds.remove(Thread.currentThread());
+        if (lost != null) {
+            if (lost == 1) {
+                throw notRenewedInTime();
+            }
+            lostHolds.put(Thread.currentThread(), lost - 1);
+            return;
+        }
         Lease lease = owned();
         if (here.getHoldCount() > 1) {
             here.unlock();
@@ -137,9 +200,13 @@ public final class SynodLock implements DistributedLock {
             here.unlock();
         }
         if (!wasHeld) {
-            throw new ConcurrentModificationException("the lock '" + key
-                    + "' was not renewed in time; another process may have held it before it was unlocked here");
+            throw notRenewedInTime();
         }
+    }
+
+    private ConcurrentModificationException notRenewedInTime() {
+        return new ConcurrentModificationException("the lock '" + key
+                + "' was not renewed in time; another process may have held it before it was unlocked here");
     }
 
     private Lease owned() {

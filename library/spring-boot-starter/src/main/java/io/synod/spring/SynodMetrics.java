@@ -8,7 +8,7 @@ import io.synod.Statistics;
 import io.synod.Synod;
 import java.util.function.ToDoubleFunction;
 
-/** {@code synod.submissions}, by outcome, and {@code synod.submissions.under.way} in bytes. */
+/** {@code synod.submissions}, by outcome, {@code synod.submissions.under.way} in bytes, and {@code synod.copies.stopped}. */
 final class SynodMetrics implements MeterBinder {
 
     private final Synod synod;
@@ -24,6 +24,8 @@ final class SynodMetrics implements MeterBinder {
         count(registry, "unknown", Statistics::unknown);
         Gauge.builder("synod.submissions.under.way", synod, it -> it.statistics().bytesUnderWay()).baseUnit("bytes")
                 .description("Values and commands that have no outcome yet").register(registry);
+        Gauge.builder("synod.copies.stopped", synod, it -> it.stoppedCopies().size())
+                .description("Copies of replicated objects that have stopped without being closed").register(registry);
     }
 
     private void count(MeterRegistry registry, String outcome, ToDoubleFunction<Statistics> value) {

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
 
+    private static final System.Logger log = System.getLogger(CopyLoop.class.getName());
+
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long START_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
@@ -88,6 +90,10 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
         return why == null ? null : "this copy of '" + name + "' has stopped: " + why.getMessage();
     }
 
+    boolean isClosed() {
+        return closed;
+    }
+
     /** Throws why this copy has stopped, if it has. */
     void requireRunning() {
         String why = whyStopped();
@@ -129,6 +135,10 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
 
     private void stop(RuntimeException why) {
         failure = why;
+        if (!closed) {
+            log.log(System.Logger.Level.ERROR,
+                    () -> "This copy of '" + name + "' has stopped, and answers no call: " + why.getMessage());
+        }
         progress.fail(new Failure("this copy of '" + name + "' has stopped: " + why.getMessage(), why));
         failCalls(new Failure.OutcomeUnknown(
                 "the copy of '" + name + "' here stopped before it saw the command's outcome: "

@@ -221,6 +221,11 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         return loop.progress().applied();
     }
 
+    /** Returns why this copy has stopped, in one line; null while it runs, and once it is closed. */
+    public @Nullable String whyFailed() {
+        return loop.isClosed() ? null : loop.whyStopped();
+    }
+
     /** Stops this copy, and no other. It first waits up to a second for commands of {@link Sending#WITH_NEXT}. */
     @Override
     public void close() {

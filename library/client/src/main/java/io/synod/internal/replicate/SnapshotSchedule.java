@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotSchedule {
 
+    private static final System.Logger logger = System.getLogger(SnapshotSchedule.class.getName());
+
     private static final long INSTANCES = 100_000;
     private static final long BYTES = 64L << 20;
     private static final Duration AGE = Duration.ofDays(1);
@@ -152,9 +154,17 @@ final class SnapshotSchedule {
                 break;
             }
         }
+        warn(store.lastRefusal());
         pause();
         lookNanos = pausedUntilNanos;
         return State.IDLE;
+    }
+
+    private void warn(@Nullable String cause) {
+        if (cause != null && closed.getCount() > 0) {
+            logger.log(System.Logger.Level.WARNING,
+                    () -> "A snapshot of '" + name + "' was not stored, and is tried again later: " + cause);
+        }
     }
 
     private void pause() {
@@ -172,6 +182,7 @@ final class SnapshotSchedule {
             try {
                 next = task.run();
             } catch (IOException | Failure e) {
+                warn(String.valueOf(e.getMessage()));
                 pause();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

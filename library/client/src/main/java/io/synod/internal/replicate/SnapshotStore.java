@@ -52,6 +52,8 @@ final class SnapshotStore {
 
     private final Learners learners;
     private final String name;
+    private volatile boolean areDiskless;
+    private volatile @Nullable String lastRefusal;
 
     SnapshotStore(Learners learners, String name) {
         this.learners = learners;
@@ -107,6 +109,7 @@ final class SnapshotStore {
                 answers.silent = learner + ": " + e;
             }
         }
+        areDiskless = answers.diskless == learners.all().size();
         return answers;
     }
 
@@ -124,6 +127,12 @@ final class SnapshotStore {
         return false;
     }
 
+    /** Returns why a learner last did not take a snapshot; null if learners have no disk, and so keep none. */
+    @Nullable
+    String lastRefusal() {
+        return areDiskless ? null : lastRefusal;
+    }
+
     /** Gives a snapshot to two learners, or to the only one; returns how many keep it. */
     int store(Snapshot snapshot) throws InterruptedException {
         int kept = 0;
@@ -131,8 +140,9 @@ final class SnapshotStore {
             try {
                 learners.get(snapshot.instance() + i).storeSnapshot(name, snapshot.instance(), snapshot.state());
                 kept++;
-            } catch (IOException ignored) {
+            } catch (IOException e) {
                 // The next learner may take the snapshot. If none does, the schedule tries again later.
+                lastRefusal = String.valueOf(e.getMessage());
             }
         }
         return kept;

@@ -1,0 +1,99 @@
+package io.synod.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.synod.Synod;
+import io.synod.embedded.internal.InProcessReplicas;
+import io.synod.lock.Locks;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ConcurrentModificationException;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
+
+/** A process holds a lock, and then reaches nobody. */
+@Timeout(90)
+class CutOffLeaderTests {
+
+    private static final Duration LEASE = Duration.ofSeconds(4);
+    private static final Duration SOON = Duration.ofSeconds(30);
+
+    private InProcessReplicas cluster;
+    private Synod beside;
+    private Synod other;
+    private SynodLockRegistry here;
+    private SynodLockRegistry there;
+
+    @BeforeEach
+    void start(@TempDir Path directory) {
+        cluster = new InProcessReplicas(3, directory, Map.of());
+        for (int member = 0; member < 3; member++) {
+            cluster.start(member);
+        }
+        beside = cluster.connectBeside(0);
+        other = cluster.connect();
+        here = new SynodLockRegistry(new Locks(beside, "locks"), LEASE);
+        there = new SynodLockRegistry(new Locks(other, "locks"), LEASE);
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.partition(Set.of());
+        here.close();
+        there.close();
+        beside.close();
+        other.close();
+        cluster.close();
+    }
+
+    private static LockRegistryLeaderInitiator candidate(SynodLockRegistry registry) {
+        LockRegistryLeaderInitiator initiator = new LockRegistryLeaderInitiator(registry);
+        initiator.setHeartBeatMillis(50);
+        initiator.setApplicationEventPublisher(_ -> {});
+        initiator.start();
+        return initiator;
+    }
+
+    private static void awaitLeads(LockRegistryLeaderInitiator candidate) {
+        await().atMost(SOON).pollInterval(Duration.ofMillis(5)).until(() -> candidate.getContext().isLeader());
+    }
+
+    @Test
+    void aLeaderStepsDownBeforeItsRivalLeadsAndLaterLetsGoAsUsual() {
+        LockRegistryLeaderInitiator first = candidate(here);
+        awaitLeads(first);
+        LockRegistryLeaderInitiator second = candidate(there);
+        cluster.partition(Set.of(0));
+        awaitLeads(second);
+        assertThat(first.getContext().isLeader()).isFalse();
+
+        cluster.partition(Set.of());
+        second.stop();
+        awaitLeads(first);
+        LockRegistryLeaderInitiator third = candidate(there);
+        first.stop();
+        awaitLeads(third);
+        third.stop();
+    }
+
+    @Test
+    void aThreadThatWasToldOfTheLossStillGetsItFromUnlock() throws InterruptedException {
+        SynodLock lock = here.obtain("a");
+        assertThat(lock.tryLock(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        cluster.partition(Set.of(0));
+        assertThat(there.obtain("a").tryLock(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
+
+        assertThat(lock.tryLock(50, TimeUnit.MILLISECONDS)).isFalse();
+        assertThatThrownBy(lock::unlock).isInstanceOf(ConcurrentModificationException.class);
+        assertThatThrownBy(lock::unlock).isInstanceOf(IllegalMonitorStateException.class);
+    }
+}
