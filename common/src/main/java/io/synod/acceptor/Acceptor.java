@@ -15,6 +15,7 @@ import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.AcceptorBeacon.Status;
 import io.synod.protocol.message.AcceptorMessage;
+import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.DeregisterLearner;
 import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
@@ -35,6 +36,7 @@ import io.synod.role.Role;
 import io.synod.role.Sender;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +85,7 @@ public class Acceptor implements Role {
     /** Who belongs to the cluster as the node knows it; null before it says so. */
     private @Nullable Memberships memberships;
 
+    private LongUnaryOperator wallClock = nowNanos -> 0;
     private boolean backlogged;
     private long nextBeaconNanos;
     private AcceptorStatusChanged announced;
@@ -113,6 +116,15 @@ public class Acceptor implements Role {
         writtenWatermark = recovered.watermark();
         stored = recovered.memberships();
         announced = status();
+    }
+
+    /**
+     * Gives the acceptor a wall clock, whose readings make the log's time. It is called before the start, if at all.
+     *
+     * @param clock returns the milliseconds since 1970 at a monotonic time, which is the present one
+     */
+    public void useWallClock(LongUnaryOperator clock) {
+        wallClock = clock;
     }
 
     @Override
@@ -373,6 +385,11 @@ public class Acceptor implements Role {
         effects.send(registrations.forBeacons(), new AcceptorBeacon(formation.own(), formation.logId(),
                 formation.status(), promised, leader.ballot(), leader.silentMicros(nowNanos), accepted.trimPoint(),
                 watermark, highestAccepted(), accepted.stored(), accepted.isNearlyFull()));
+        long millis = wallClock.applyAsLong(nowNanos);
+        if (millis > 0 && millis <= ClockReading.MILLIS_MAX && memberships != null
+                && memberships.newest().level() >= Levels.LINKS) {
+            effects.send(peers.proposers(), new ClockReading(millis));
+        }
     }
 
     private long highestAccepted() {

@@ -32,6 +32,7 @@ final class Peers {
     private List<NodeId> proposersAndLearners;
     private Set<NodeId> proposers;
     private Set<NodeId> learners;
+    private List<NodeId> proposerList;
 
     Peers(int id, ClusterLayout layout) {
         this.id = id;
@@ -39,6 +40,7 @@ final class Peers {
         proposers = new LinkedHashSet<>(layout.proposerNodes());
         learners = new LinkedHashSet<>(layout.learnerNodes());
         proposersAndLearners = both(layout);
+        proposerList = List.copyOf(proposers);
     }
 
     /** Knows the proposers and learners of a membership, and of the one before. */
@@ -52,6 +54,7 @@ final class Peers {
         Set<NodeId> all = new LinkedHashSet<>(both(newest));
         all.addAll(both(previous));
         proposersAndLearners = List.copyOf(all);
+        proposerList = List.copyOf(proposers);
     }
 
     private static List<NodeId> both(ClusterLayout layout) {
@@ -63,6 +66,11 @@ final class Peers {
     /** The nodes of the acceptors that a log is formed by, by id. */
     List<NodeId> acceptors() {
         return acceptors;
+    }
+
+    /** The proposers of the newest two memberships. */
+    List<NodeId> proposers() {
+        return proposerList;
     }
 
     /** The proposers and learners of the newest two memberships. */

@@ -73,7 +73,7 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
         return new ClusterAddresses(name, layout, addresses);
     }
 
-    private static Property<List<String>> listProperty(NodeType type) {
+    static Property<List<String>> listProperty(NodeType type) {
         return switch (type) {
             case ACCEPTOR -> ACCEPTORS;
             case PROPOSER -> PROPOSERS;

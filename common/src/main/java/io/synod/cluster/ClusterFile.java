@@ -18,6 +18,7 @@ import io.synod.protocol.NodeType;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.membership.Continuation;
+import io.synod.protocol.membership.Membership;
 import io.synod.udp.DatagramSizes;
 import io.synod.udp.IpLiterals;
 import io.synod.udp.PeerAddress;
@@ -57,7 +58,7 @@ public final class ClusterFile {
     /** The line that names the file of the certificates to trust. */
     public static final String CA_FILE = "synod.ca-file";
 
-    private static final String HTTP = "synod.http.";
+    static final String HTTP = "synod.http.";
     private static final String TRIMMER = "synod.trimmer";
     private static final Pattern OWN_NAMES = Pattern.compile(
             "synod\\.(trimmer|portoffset|tokenfile|cafile|http\\.(acceptor|proposer|learner|replica|client)[0-9]+)");
@@ -65,6 +66,7 @@ public final class ClusterFile {
     private static final int BYTES_MAX = 1 << 20;
     private static final Pattern YAML_NAME = Pattern.compile(".*\\.ya?ml", Pattern.CASE_INSENSITIVE);
 
+    private final List<Setting> settings;
     private final PropertyValues values;
     private final @Nullable Path folder;
     private final ClusterAddresses addresses;
@@ -74,6 +76,7 @@ public final class ClusterFile {
     private final Map<String, PeerAddress> http = new LinkedHashMap<>();
 
     private ClusterFile(Collection<Setting> read, @Nullable Path folder) {
+        this.settings = List.copyOf(read);
         this.values = new PropertyValues(read, true);
         requireKnownNames(read);
         this.folder = folder;
@@ -228,6 +231,16 @@ public final class ClusterFile {
             throw new IllegalArgumentException("no such node: " + node);
         }
         return new PeerAddress(udp.host(), udp.port() + NodeType.HTTP_ABOVE_UDP);
+    }
+
+    /** Where the learners answer HTTP, by their ids. */
+    public List<PeerAddress> learnerAddresses() {
+        return addresses.layout().learnerNodes().stream().map(this::http).toList();
+    }
+
+    /** Returns the same cluster with other members. Where a member has kept its address, this file still says how it is reached. */
+    public ClusterFile withMembers(Membership members) {
+        return members.number() <= 1 ? this : new ClusterFile(MemberSettings.replace(settings, this, members), folder);
     }
 
     /** The id of the learner (or replica) that may trim; below 0 if none may. */

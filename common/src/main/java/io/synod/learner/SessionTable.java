@@ -163,6 +163,7 @@ final class SessionTable {
         for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
             switch (entry) {
                 case LogEntry.LevelMark unused -> {}
+                case LogEntry.Timestamp unused -> {}
                 case LogEntry.Members unused -> {}
                 case LogEntry.Genesis genesis -> genesis(genesis, reader.ordinal());
                 case LogEntry.OpenSession open -> open(open, new SessionId(instance, reader.ordinal()));

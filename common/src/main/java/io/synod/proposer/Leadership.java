@@ -35,6 +35,7 @@ final class Leadership {
     private final Reproposals reproposals;
 
     private final SubmitQueue queue;
+    private final LogClock clock;
     private final List<NodeId> acceptors;
     private List<NodeId> heartbeatTo;
     private int level = Levels.OLDEST;
@@ -60,12 +61,13 @@ final class Leadership {
     /** The first instance that the present members decide. */
     private long firstOfMembers = 1;
 
-    Leadership(ProposerSettings settings, ProposerRules rules, Pipeline pipeline, SubmitQueue queue) {
+    Leadership(ProposerSettings settings, ProposerRules rules, Pipeline pipeline, SubmitQueue queue, LogClock clock) {
         this.settings = settings;
         this.rules = rules;
         this.pipeline = pipeline;
         this.reproposals = new Reproposals(settings, rules);
         this.queue = queue;
+        this.clock = clock;
         this.acceptors = settings.layout().acceptorsById();
         Set<NodeId> nodes = new LinkedHashSet<>(settings.layout().acceptorNodes());
         nodes.addAll(settings.layout().proposerNodes());
@@ -266,7 +268,8 @@ final class Leadership {
             if (!pipeline.hasRoom(Math.min(queue.bytes(), batchBytesMax), complete)) {
                 return;
             }
-            SubmitQueue.Batch batch = queue.take(batchBytesMax);
+            SubmitQueue.Batch batch =
+                    queue.take(batchBytesMax, level >= Levels.LINKS ? clock.millis(nowNanos) : LogEntry.Timestamp.NONE);
             valuesProposed += batch.values();
             propose(phaseOne, batch.bytes(), nowNanos, out);
         }

@@ -16,6 +16,7 @@ import io.synod.protocol.message.AcceptRefused;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.ChallengeResponse;
+import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.Forward;
 import io.synod.protocol.message.ForwardRefused;
 import io.synod.protocol.message.Heartbeat;
@@ -79,6 +80,7 @@ public class Proposer implements Role {
     private final Submissions submissions;
     private final KnownPositions known;
     private final Probes probes;
+    private final LogClock clock = new LogClock();
     private final MembershipChanges changes;
     private List<NodeId> acceptors;
 
@@ -114,7 +116,7 @@ public class Proposer implements Role {
         this.election = new Election(settings, incarnation, random);
         this.pipeline = new Pipeline(settings, rules);
         this.queue = new SubmitQueue(settings.batching(), settings.queue());
-        this.leadership = new Leadership(settings, rules, pipeline, queue);
+        this.leadership = new Leadership(settings, rules, pipeline, queue, clock);
         this.submissions = new Submissions(settings, election, queue);
         this.acceptors = settings.layout().acceptorsById();
         this.known = new KnownPositions(Quorums.ACCEPTORS_MAX);
@@ -188,7 +190,7 @@ public class Proposer implements Role {
             acceptors = present.layout().acceptorsById();
             pipeline = new Pipeline(present, rules);
             pipeline.useLinks(links);
-            leadership = new Leadership(present, rules, pipeline, queue);
+            leadership = new Leadership(present, rules, pipeline, queue, clock);
         }
         leadership.useLevel(next.level());
     }
@@ -222,6 +224,7 @@ public class Proposer implements Role {
             case AcceptRefused refused -> onAcceptRefused(acceptorOfLog(from), refused, nowNanos);
             case Trimmed trimmed -> onTrimmed(acceptorOfLog(from), trimmed);
             case AcceptorBeacon beacon -> onBeacon(from, beacon, nowNanos, out);
+            case ClockReading reading -> onClockReading(acceptorOfLog(from), reading, nowNanos);
             case Heartbeat heartbeat -> onHeartbeat(from, heartbeat, nowNanos, out);
             case Repropose request -> onRepropose(request, nowNanos);
             case Forward forward -> onForward(from, forward, nowNanos, out);
@@ -343,6 +346,12 @@ public class Proposer implements Role {
             if (beacon.status() == AcceptorBeacon.Status.REJOINING) {
                 letRejoin(nowNanos);
             }
+        }
+    }
+
+    private void onClockReading(int acceptor, ClockReading reading, long nowNanos) {
+        if (acceptor >= 0) {
+            clock.onReading(acceptor, reading.millis(), present.layout().acceptorIds(), nowNanos);
         }
     }
 

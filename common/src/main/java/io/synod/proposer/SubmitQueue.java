@@ -117,6 +117,9 @@ final class SubmitQueue {
                 case LogEntry.LevelMark unused -> {
                     return Reason.MALFORMED;
                 }
+                case LogEntry.Timestamp unused -> {
+                    return Reason.MALFORMED;
+                }
                 case LogEntry.Members unused -> {
                     return Reason.MALFORMED;
                 }
@@ -195,27 +198,31 @@ final class SubmitQueue {
         return null;
     }
 
-    /** Takes what the next instance is to decide: as much of what waits as fits into so many bytes, at least one value. */
-    Batch take(int bytesMax) {
-        int count = 0;
-        int entries = 0;
+    /**
+     * Takes what the next instance is to decide: as much of what waits as fits into so many bytes, at least one value.
+     *
+     * @param millis the log's time, or {@link LogEntry.Timestamp#NONE}
+     */
+    Batch take(int bytesMax, long millis) {
         Pending first = fit(queue.removeFirst(), bytesMax);
-        count += first.count;
-        entries++;
+        int count = first.count;
+        int entries = 1;
         long size = first.bytes;
-        if (fitsMore(count, entries, bytesMax - size)) {
-            first.writeTo(writer);
-            do {
-                Pending next = queue.removeFirst();
-                next.writeTo(writer);
-                count += next.count;
-                entries++;
-                size += next.bytes;
-            } while (fitsMore(count, entries, bytesMax - size));
-        } else if (first.encoded != null) {
+        boolean isStamped = millis != LogEntry.Timestamp.NONE;
+        if (first.encoded != null && !isStamped && !fitsMore(count, entries, bytesMax - size)) {
             return taken(first.encoded, count, size);
-        } else {
-            first.writeTo(writer);
+        }
+        first.writeTo(writer);
+        while (fitsMore(count, entries, bytesMax - size)) {
+            Pending next = queue.removeFirst();
+            next.writeTo(writer);
+            count += next.count;
+            entries++;
+            size += next.bytes;
+        }
+        if (isStamped && entries < ProtocolLimits.ENTRIES_MAX
+                && size + LogEntry.Timestamp.BYTES <= ProtocolLimits.BATCH_BYTES_MAX) {
+            writer.timestamp(millis);
         }
         return taken(writer.take(), count, size);
     }

@@ -6,6 +6,7 @@ import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
+import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.DeregisterLearner;
 import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
@@ -57,6 +58,7 @@ public enum Durability {
             // Hints: nothing unsafe follows if the state they describe is lost. A beacon that names a ballot promised
             // only in memory may cost a proposer a round, never a decision.
             case AcceptorBeacon unused -> NOW;
+            case ClockReading unused -> NOW;
             case Preempted unused -> NOW;
             case AcceptRefused unused -> NOW;
             case LearnerRegistered unused -> NOW;

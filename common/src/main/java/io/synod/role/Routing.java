@@ -10,6 +10,7 @@ import io.synod.protocol.message.AcceptorMessage;
 import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
 import io.synod.protocol.message.ClientMessage;
+import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.DeregisterLearner;
 import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
@@ -76,6 +77,7 @@ public enum Routing {
             case Accepted unused -> ACCEPTOR;
             case Trimmed unused -> ACCEPTOR;
             case AcceptorBeacon unused -> ACCEPTOR;
+            case ClockReading unused -> ACCEPTOR;
             case LearnerRegistered unused -> ACCEPTOR;
             case TrimState unused -> ACCEPTOR;
             case Form unused -> ACCEPTOR;

@@ -291,7 +291,7 @@ class SubmitTests {
             }
             List<Long> numbers = new ArrayList<>();
             while (!queue.isEmpty()) {
-                SubmitQueue.Batch batch = queue.take(batching.batchBytesMax());
+                SubmitQueue.Batch batch = queue.take(batching.batchBytesMax(), LogEntry.Timestamp.NONE);
                 assertThat(batch.values()).isLessThanOrEqualTo(batching.valuesMax());
                 if (batch.values() > 1) {
                     assertThat(batch.bytes().length()).isLessThanOrEqualTo(batching.batchBytesMax());

@@ -248,7 +248,7 @@ public final class DatagramReader {
 
     private @Nullable RejectReason readMessage(int typeCode, int body, int length) {
         MessageType type = MessageType.ofCode(typeCode);
-        if (MessageType.isRetired(typeCode) || (isOfOtherLevel() && (type == null || !type.isOfEveryLevel()))) {
+        if (MessageType.isRetired(typeCode, level) || (isOfOtherLevel() && (type == null || !type.isOfEveryLevel()))) {
             return null;
         }
         if (type == null) {

@@ -19,6 +19,7 @@ import io.synod.protocol.message.AcceptedEntry;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
+import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.DeregisterLearner;
 import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
@@ -82,6 +83,7 @@ final class MessageDecoder {
                     case PREEMPTED -> new Preempted(ballot(in), ballot(in), instance(in));
                     case ACCEPT_REFUSED -> acceptRefused(in);
                     case TRIMMED -> new Trimmed(instance(in));
+                    case CLOCK_READING -> new ClockReading(millis(in));
                     case HEARTBEAT -> new Heartbeat(logId(in), ballot(in), instance(in));
                     case ACCEPTOR_STATE -> acceptorState(in);
                     case LEARNER_HI -> registerLearner(level, in);
@@ -384,6 +386,12 @@ final class MessageDecoder {
         long instance = in.getLong();
         in.require(instance >= 0 && instance <= ProtocolLimits.INSTANCE_MAX);
         return instance;
+    }
+
+    private static long millis(WireReader in) {
+        long millis = in.getLong();
+        in.require(millis >= 1 && millis <= ClockReading.MILLIS_MAX);
+        return millis;
     }
 
     private static long first(WireReader in) {

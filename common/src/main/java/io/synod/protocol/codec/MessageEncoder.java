@@ -14,6 +14,7 @@ import io.synod.protocol.message.AcceptedEntry;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
+import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.DeregisterLearner;
 import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
@@ -75,6 +76,7 @@ final class MessageEncoder {
                 out.putLong(refused.instance()).put(Codes.of(refused.reason()));
             }
             case Trimmed trimmed -> out.putLong(trimmed.trimPoint());
+            case ClockReading reading -> out.putLong(reading.millis());
             case Heartbeat heartbeat -> {
                 out.putLong(heartbeat.logId().value());
                 ballot(heartbeat.ballot(), out);

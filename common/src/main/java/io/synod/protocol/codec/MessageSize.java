@@ -8,6 +8,7 @@ import io.synod.protocol.message.AcceptedEntry;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
+import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.DeregisterLearner;
 import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
@@ -69,6 +70,7 @@ public final class MessageSize {
             case Preempted unused -> BALLOT + BALLOT + INSTANCE;
             case AcceptRefused unused -> BALLOT + INSTANCE + 1;
             case Trimmed unused -> INSTANCE;
+            case ClockReading unused -> Long.BYTES;
             case Heartbeat unused -> LOG_ID + BALLOT + INSTANCE;
             case AcceptorBeacon unused -> STORAGE_ID + LOG_ID + 1 + BALLOT + BALLOT + 8 + 3 * INSTANCE + 8 + 1;
             case RegisterLearner unused -> LOG_ID + INSTANCE + 1;

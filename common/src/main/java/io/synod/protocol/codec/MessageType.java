@@ -1,11 +1,13 @@
 package io.synod.protocol.codec;
 
+import io.synod.protocol.Levels;
 import io.synod.protocol.message.Accept;
 import io.synod.protocol.message.AcceptRefused;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
+import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.DeregisterLearner;
 import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
@@ -36,7 +38,7 @@ import io.synod.protocol.message.TrimState;
 import io.synod.protocol.message.Trimmed;
 import org.jspecify.annotations.Nullable;
 
-/** The byte that names a message on the wire. A code, once given, is never given to another message. */
+/** The byte that names a message on the wire. Within a protocol level, a code is never given to another message. */
 public enum MessageType {
     PREPARE(1, Prepare.class),
     PROMISE(2, PromisePage.class),
@@ -66,6 +68,7 @@ public enum MessageType {
     ECHO_REPLY(26, ChallengeResponse.class),
     LOCATE(27, Locate.class),
     LOCATED(28, Located.class),
+    CLOCK_READING(31, ClockReading.class),
     LOCATE_KEY(32, LocateKey.class),
     KEY_LOCATED(33, KeyLocated.class),
     MEMBERSHIP(34, MembershipUpdate.class),
@@ -109,10 +112,11 @@ public enum MessageType {
 
     /**
      * Returns whether a code is that of a message which only earlier builds of protocol level 2 send. Receivers pass
-     * over it, because the other messages of its datagram are good.
+     * over it, because the other messages of its datagram are good. Level 3 uses the last of these codes for
+     * {@link ClockReading}, so that its builds which know no time pass over that message too.
      */
-    static boolean isRetired(int code) {
-        return code >= RETIRED_FIRST && code <= RETIRED_LAST;
+    static boolean isRetired(int code, int level) {
+        return code >= RETIRED_FIRST && code <= RETIRED_LAST && (level < Levels.LINKS || code != CLOCK_READING.code);
     }
 
     /** Returns whether a message never changes, whatever the level: what nodes find out with which level the others speak. */
@@ -150,6 +154,7 @@ public enum MessageType {
             case ChallengeResponse unused -> ECHO_REPLY;
             case Locate unused -> LOCATE;
             case Located unused -> LOCATED;
+            case ClockReading unused -> CLOCK_READING;
             case LocateKey unused -> LOCATE_KEY;
             case KeyLocated unused -> KEY_LOCATED;
             case MembershipUpdate unused -> MEMBERSHIP;

@@ -12,6 +12,9 @@ final class EntryLayout {
 
     static final int KIND_MEMBERS = 7;
 
+    /** Exists from protocol level {@link io.synod.protocol.Levels#LINKS} on, as the last entry of a batch. */
+    static final int KIND_TIMESTAMP = 123;
+
     /** These two kinds stand only in {@link Envelopes}, never in a batch. */
     static final int KIND_ENVELOPE = 124;
 

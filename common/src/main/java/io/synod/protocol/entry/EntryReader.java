@@ -95,6 +95,8 @@ public final class EntryReader {
             case EntryLayout.KIND_VALUES -> length >= EntryLayout.VALUES_PREFIX_BYTES ? values(length) : null;
             case EntryLayout.KIND_KEYED_VALUE -> length >= EntryLayout.KEYED_PREFIX_BYTES ? keyedValue(length) : null;
             case EntryLayout.KIND_MEMBERS -> members(length);
+            case EntryLayout.KIND_TIMESTAMP ->
+                    length == Long.BYTES && level >= Levels.LINKS ? new LogEntry.Timestamp(in.getLong()) : null;
             case EntryLayout.KIND_LEVEL_MARK -> length == 0 && level >= Levels.LINKS ? new LogEntry.LevelMark() : null;
             case EntryLayout.KIND_ENVELOPE, EntryLayout.KIND_KEYED_ENVELOPE -> envelope(kind, length);
             default -> null;

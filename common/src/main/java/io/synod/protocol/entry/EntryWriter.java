@@ -56,6 +56,13 @@ public final class EntryWriter {
         return this;
     }
 
+    /** Adds the log's time, in milliseconds since 1970, as the last entry of a batch. */
+    public EntryWriter timestamp(long millis) {
+        header(EntryLayout.KIND_TIMESTAMP, Long.BYTES);
+        putLong(millis);
+        return this;
+    }
+
     /** Adds what stands for values in {@link Envelopes}. */
     void envelope(LogEntry.Values block, boolean keyed) {
         header(keyed ? EntryLayout.KIND_KEYED_ENVELOPE : EntryLayout.KIND_ENVELOPE, EntryLayout.ENVELOPE_BODY_BYTES);

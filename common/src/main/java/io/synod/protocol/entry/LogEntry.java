@@ -93,6 +93,37 @@ public sealed interface LogEntry {
     record LevelMark() implements LogEntry {}
 
     /**
+     * The log's time when the batch was first proposed (rule C1). It is the last entry of its batch, so builds that do not know it
+     * deliver the same.
+     *
+     * @param millis milliseconds since 1970
+     */
+    record Timestamp(long millis) implements LogEntry {
+
+        /** Stands for the time of a batch that has none. */
+        public static final long NONE = 0;
+
+        /** How many bytes the entry has. */
+        public static final int BYTES = EntryLayout.HEADER_BYTES + Long.BYTES;
+
+        /** Returns the time of a batch in milliseconds since 1970, or {@link #NONE}. */
+        public static long of(Bytes batch) {
+            int last = batch.length() - BYTES;
+            if (last < 0 || batch.at(last) != EntryLayout.KIND_TIMESTAMP || batch.intAt(last + 1) != Long.BYTES) {
+                return NONE;
+            }
+            // A value may end in the same bytes, so an entry must begin there.
+            long at = 0;
+            while (at < last) {
+                at += EntryLayout.HEADER_BYTES + Integer.toUnsignedLong(batch.intAt((int) at + 1));
+            }
+            int body = last + EntryLayout.HEADER_BYTES;
+            return at == last ? (long) batch.intAt(body) << Integer.SIZE
+                    | Integer.toUnsignedLong(batch.intAt(body + Integer.BYTES)) : NONE;
+        }
+    }
+
+    /**
      * One value of a session that has an idempotency key: where the key is remembered, the value is not delivered.
      *
      * @param key the key, 1 to {@link io.synod.protocol.ProtocolLimits#KEY_BYTES_MAX} bytes

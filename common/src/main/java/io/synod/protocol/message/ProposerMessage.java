@@ -6,6 +6,7 @@ public sealed interface ProposerMessage extends Message
         Accepted,
         AcceptorBeacon,
         ChallengeResponse,
+        ClockReading,
         Forward,
         ForwardRefused,
         Heartbeat,

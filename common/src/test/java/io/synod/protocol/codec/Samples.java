@@ -20,6 +20,7 @@ import io.synod.protocol.message.AcceptedEntry;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
+import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.DeregisterLearner;
 import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
@@ -80,6 +81,7 @@ final class Samples {
             case PREEMPTED -> new Preempted(ballot(), ballot(), instance());
             case ACCEPT_REFUSED -> new AcceptRefused(ballot(), first(), oneOf(AcceptRefused.Reason.values()));
             case TRIMMED -> new Trimmed(instance());
+            case CLOCK_READING -> new ClockReading(1 + instance() % ClockReading.MILLIS_MAX);
             case HEARTBEAT -> new Heartbeat(logId(), ballot(), instance());
             case ACCEPTOR_STATE -> acceptorState();
             case LEARNER_HI -> new RegisterLearner(logId(), instance(), random.nextBoolean());

@@ -46,6 +46,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The hosts of a run with the roles on them: starts them, takes them down, and joins them by the network. */
@@ -266,7 +267,13 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
                 ? learnerStores.start(host.id(), new StorageId(1, own.nextLong()),
                         !Objects.equals(continuationOf(host), roleFactory.continuation()))
                 : LearnerRecovery.empty(StorageId.UNKNOWN);
-        return roleFactory.configured(host.type(), host.id(), incarnation, acceptor, learner, own);
+        HostedRoles made = roleFactory.configured(host.type(), host.id(), incarnation, acceptor, learner, own);
+        if (made.acceptor() != null) {
+            // The wall clock of acceptor 0 is a year ahead of all others.
+            long originMillis = TimeUnit.DAYS.toMillis(host.id() == 0 ? 366 : 1);
+            made.acceptor().useWallClock(_ -> originMillis + TimeUnit.NANOSECONDS.toMillis(events.nowNanos()));
+        }
+        return made;
     }
 
     @Override

@@ -1,0 +1,76 @@
+package io.synod.proposer;
+
+import io.synod.protocol.Ids;
+import io.synod.protocol.Quorums;
+import io.synod.protocol.entry.LogEntry;
+import java.util.Arrays;
+
+/**
+ * Derives the log's time from the acceptors' wall clocks (rule C1). The time runs with this process's monotonic clock. It moves
+ * forward when a majority of the acceptors say that it is later, and back when a majority say that it is earlier. So it is the
+ * median while all acceptors are heard, and no minority of wrong clocks moves it.
+ */
+final class LogClock {
+
+    /** A proposer that has no time yet takes one only from clocks that agree so closely. */
+    private static final long AGREEMENT_MILLIS = 1_000;
+
+    /** A reading counts for so long. */
+    private static final long READING_NANOS = 2_000_000_000L;
+
+    /** A delay makes a reading look early, so a higher reading stands for so long against lower ones. */
+    private static final long HIGHEST_NANOS = 500_000_000L;
+
+    private static final long NANOS_A_MILLI = 1_000_000;
+
+    /** These arrays hold, by acceptor, how far its wall clock is ahead of this process's monotonic clock, and since when. */
+    private final long[] offsetMillis = new long[Quorums.ACCEPTORS_MAX];
+
+    private final long[] takenNanos = new long[Quorums.ACCEPTORS_MAX];
+
+    private boolean isKnown;
+    private long ownOffsetMillis;
+
+    LogClock() {
+        Arrays.fill(takenNanos, Time.NEVER);
+    }
+
+    /** @param members the acceptors whose clocks count */
+    void onReading(int acceptor, long millis, Ids members, long nowNanos) {
+        long offset = millis - Math.floorDiv(nowNanos, NANOS_A_MILLI);
+        if (offset >= offsetMillis[acceptor] || !Time.within(takenNanos[acceptor], nowNanos, HIGHEST_NANOS)) {
+            offsetMillis[acceptor] = offset;
+            takenNanos[acceptor] = nowNanos;
+            follow(members, nowNanos);
+        }
+    }
+
+    private void follow(Ids members, long nowNanos) {
+        long[] heard = new long[members.count()];
+        int count = 0;
+        for (int acceptor = 0; acceptor < members.end(); acceptor++) {
+            if (members.contains(acceptor) && Time.within(takenNanos[acceptor], nowNanos, READING_NANOS)) {
+                heard[count++] = offsetMillis[acceptor];
+            }
+        }
+        int majority = members.count() / 2 + 1;
+        if (count < majority) {
+            return;
+        }
+        Arrays.sort(heard, 0, count);
+        long atLeast = heard[count - majority];
+        long atMost = heard[majority - 1];
+        if (isKnown) {
+            ownOffsetMillis = Math.clamp(ownOffsetMillis, atLeast, atMost);
+        } else if (atMost - atLeast <= AGREEMENT_MILLIS) {
+            isKnown = true;
+            ownOffsetMillis = atLeast;
+        }
+    }
+
+    /** Returns the log's time in milliseconds since 1970; {@link LogEntry.Timestamp#NONE} until a majority has agreed on one. */
+    long millis(long nowNanos) {
+        return isKnown ? Math.max(1, ownOffsetMillis + Math.floorDiv(nowNanos, NANOS_A_MILLI))
+                : LogEntry.Timestamp.NONE;
+    }
+}

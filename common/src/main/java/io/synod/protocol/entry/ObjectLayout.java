@@ -1,0 +1,144 @@
+package io.synod.protocol.entry;
+
+import io.synod.protocol.Bytes;
+import io.synod.protocol.Digest;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What learners know of the library's replicated objects: which values belong to an object, and how an object's checkpoint is laid
+ * out. Such a checkpoint has a format (1 byte), the length of a snapshot (4) and that snapshot. The object's later values may follow,
+ * each with instance (8), index (4), time (8), length (4) and bytes.
+ */
+public final class ObjectLayout {
+
+    /** The names of the checkpoints that hold snapshots of objects begin so. */
+    public static final String SNAPSHOTS = "synod-object/";
+
+    /** The names of the checkpoints that list the commands which an operator has had skipped begin so. */
+    public static final String SKIPS = "synod-skips/";
+
+    /** The longest name of an object or of a checkpoint, in bytes of UTF-8. */
+    public static final int NAME_BYTES_MAX = 100;
+
+    /** A checkpoint of this length has an empty snapshot and no values, which says that the object was deleted. */
+    public static final int HEADER_BYTES = 1 + Integer.BYTES;
+
+    /** The mark was drawn at random, so that no value of an application begins with it. Its last byte is the version of what follows. */
+    private static final Bytes MARK =
+            Bytes.wrap(new byte[] {(byte) 0xB3, 0x1E, (byte) 0x97, 0x5C, 0x08, (byte) 0xE4, 0x62, 1});
+
+    /** This bit in the length of the name makes libraries without versions pass over a value. */
+    private static final int QUIET = 0x80;
+
+    private static final byte FORMAT = 3;
+    private static final int VALUE_HEADER_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
+    private static final int SHORTENED_CHARS = 20;
+
+    /** A value of an object that stands in a checkpoint. */
+    public record Value(long instance, int index, long millis, Bytes bytes) {
+
+        /** Returns the value as it is appended to a checkpoint. */
+        public byte[] toRecord() {
+            ByteBuffer out = ByteBuffer.allocate(VALUE_HEADER_BYTES + bytes.length());
+            bytes.writeTo(out.putLong(instance).putInt(index).putLong(millis).putInt(bytes.length()));
+            return out.array();
+        }
+    }
+
+    /** What a checkpoint of an object holds. */
+    public record Contents(byte[] snapshot, List<Value> later) {}
+
+    private ObjectLayout() {}
+
+    /**
+     * Returns the bytes with which an object's values begin.
+     *
+     * @param isQuiet whether libraries without versions are to pass over the value
+     * @throws IllegalArgumentException if the name is empty or too long
+     */
+    public static byte[] head(String name, boolean isQuiet) {
+        byte[] text = name.getBytes(StandardCharsets.UTF_8);
+        if (text.length == 0 || text.length > NAME_BYTES_MAX) {
+            throw new IllegalArgumentException("the name '" + name + "' must have 1 to " + NAME_BYTES_MAX + " bytes");
+        }
+        ByteBuffer head = ByteBuffer.allocate(MARK.length() + 1 + text.length);
+        MARK.writeTo(head);
+        return head.put((byte) (text.length | (isQuiet ? QUIET : 0))).put(text).array();
+    }
+
+    /** Returns whether a value belongs to any object. */
+    public static boolean isOfObject(ByteBuffer value) {
+        boolean same = value.remaining() >= MARK.length();
+        for (int i = 0; same && i < MARK.length(); i++) {
+            same = value.get(value.position() + i) == MARK.at(i);
+        }
+        return same;
+    }
+
+    /** Returns the name of the object that a value belongs to; null for any other value. */
+    public static @Nullable String objectOf(Bytes value) {
+        if (value.length() <= MARK.length() || value.at(0) != MARK.at(0) || !isOfObject(value.buffer())) {
+            return null;
+        }
+        int length = value.at(MARK.length()) & QUIET - 1;
+        return value.length() > MARK.length() + length ? value.slice(MARK.length() + 1, length).utf8() : null;
+    }
+
+    /**
+     * Returns the name of an object's checkpoints. A name that would be too long is cut short, and gets a digest.
+     *
+     * @param kind {@link #SNAPSHOTS} or {@link #SKIPS}
+     */
+    public static String checkpointName(String kind, String object) {
+        Bytes whole = Bytes.ofUtf8(kind + object);
+        if (whole.length() <= NAME_BYTES_MAX) {
+            return kind + object;
+        }
+        int end = Character.isHighSurrogate(object.charAt(SHORTENED_CHARS - 1)) ? SHORTENED_CHARS - 1 : SHORTENED_CHARS;
+        return kind + object.substring(0, end) + "~" + HexFormat.of().toHexDigits(Digest.of(whole).high());
+    }
+
+    /** Returns a checkpoint that holds a snapshot; an empty snapshot says that the object was deleted. */
+    public static byte[] checkpointOf(byte[] snapshot) {
+        return ByteBuffer.allocate(HEADER_BYTES + snapshot.length).put(FORMAT).putInt(snapshot.length).put(snapshot)
+                .array();
+    }
+
+    /**
+     * Reads an object's checkpoint.
+     *
+     * @throws IllegalArgumentException if it is none, or of a later format
+     */
+    public static Contents read(byte[] checkpoint) {
+        ByteBuffer in = ByteBuffer.wrap(checkpoint);
+        if (checkpoint.length < HEADER_BYTES || in.get() != FORMAT) {
+            throw new IllegalArgumentException(
+                    "it is no snapshot of an object, or one of a later version of this library");
+        }
+        byte[] snapshot = readBytes(in).toByteArray();
+        List<Value> later = new ArrayList<>();
+        while (in.hasRemaining()) {
+            require(in, VALUE_HEADER_BYTES);
+            later.add(new Value(in.getLong(), in.getInt(), in.getLong(), readBytes(in)));
+        }
+        return new Contents(snapshot, later);
+    }
+
+    private static Bytes readBytes(ByteBuffer in) {
+        int length = in.getInt();
+        require(in, length);
+        in.position(in.position() + length);
+        return Bytes.wrap(in.array(), in.arrayOffset() + in.position() - length, length);
+    }
+
+    private static void require(ByteBuffer in, int bytes) {
+        if (bytes < 0 || bytes > in.remaining()) {
+            throw new IllegalArgumentException("it is cut short");
+        }
+    }
+}
