@@ -54,6 +54,7 @@
     <module>library/testing</module>
     <module>examples/ledger</module>
     <module>examples/kv</module>
+    <module>examples/seats</module>
     <module>tools/system-tests</module>
   </modules>
 

@@ -21,6 +21,8 @@ public class KeyValueServer {
 
     @Bean
     Replicated<Store> store(Synod synod, Watchers watchers) {
-        return synod.replicate("kv", Store.class, new StoreInMemory(watchers::changed));
+        Replicated<Store> store = synod.replicate("kv", Store.class, new StoreInMemory());
+        store.listen(Store.Change.class, watchers::changed);
+        return store;
     }
 }

@@ -10,6 +10,9 @@ public interface Store {
     /** What a key stands for; the version is another one after each change. */
     record Item(String value, long version) {}
 
+    /** The event that a key has changed; the item is null if the key was removed. */
+    record Change(String key, Item item) {}
+
     /** Another version was there than the caller expected. */
     final class ConflictException extends RuntimeException {
         private static final long serialVersionUID = 1L;

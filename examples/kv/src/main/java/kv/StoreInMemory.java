@@ -1,21 +1,15 @@
 package kv;
 
+import io.synod.CommandContext;
+
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 
-/** The store itself, and whom it tells of changes in this process. */
+/** The store itself. */
 final class StoreInMemory implements Store {
 
-    /** Transient: no part of what is replicated. */
-    private final transient BiConsumer<String, Item> watcher;
     private final Map<String, Item> items = new TreeMap<>();
     private long versions;
-
-    /** @param watcher is given each key that changes, and what it stands for now, or null; it must not wait */
-    StoreInMemory(BiConsumer<String, Item> watcher) {
-        this.watcher = watcher;
-    }
 
     private void require(String key, long expected) {
         Item item = items.get(key);
@@ -30,7 +24,7 @@ final class StoreInMemory implements Store {
         require(key, expected);
         Item item = new Item(value, ++versions);
         items.put(key, item);
-        watcher.accept(key, item);
+        CommandContext.emit(new Change(key, item));
         return item;
     }
 
@@ -39,7 +33,7 @@ final class StoreInMemory implements Store {
         require(key, expected);
         Item removed = items.remove(key);
         if (removed != null) {
-            watcher.accept(key, null);
+            CommandContext.emit(new Change(key, null));
         }
         return removed;
     }

@@ -1,10 +1,10 @@
 package kv;
 
+import io.synod.Event;
+
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import kv.Store.Item;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
@@ -12,7 +12,6 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 class Watchers implements AutoCloseable {
 
     private final CopyOnWriteArrayList<SseEmitter> all = new CopyOnWriteArrayList<>();
-    private final ExecutorService sender = Executors.newSingleThreadExecutor();
 
     SseEmitter add() {
         SseEmitter watcher = new SseEmitter(0L);
@@ -22,10 +21,8 @@ class Watchers implements AutoCloseable {
         return watcher;
     }
 
-    void changed(String key, Item item) {
-        if (!all.isEmpty()) {
-            sender.execute(() -> all.forEach(watcher -> send(watcher, key, item)));
-        }
+    void changed(Event<Store.Change> event) {
+        all.forEach(watcher -> send(watcher, event.value().key(), event.value().item()));
     }
 
     private void send(SseEmitter watcher, String key, Item item) {
@@ -40,7 +37,7 @@ class Watchers implements AutoCloseable {
 
     @Override
     public void close() {
-        sender.shutdown();
+
         all.forEach(SseEmitter::complete);
     }
 }

@@ -7,7 +7,7 @@ class StoreTests {
 
     @Test
     void copiesStayEqual() {
-        CopySimulation.of(Store.class, () -> new StoreInMemory((_, _) -> {}))
+        CopySimulation.of(Store.class, StoreInMemory::new)
                 .calls((store, random) -> store.put("k" + random.nextInt(5), "v" + random.nextInt(9),
                         random.nextInt(-1, 20)))
                 .calls((store, random) -> store.remove("k" + random.nextInt(5), -1))

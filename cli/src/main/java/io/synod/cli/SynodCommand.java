@@ -17,6 +17,7 @@ import io.synod.cli.load.BenchCommand;
 import io.synod.cli.load.KclientCommand;
 import io.synod.cli.load.LearnerCommand;
 import io.synod.cli.log.BackupCommand;
+import io.synod.cli.log.ObjectsCommand;
 import io.synod.cli.log.RejoinCommand;
 import io.synod.cli.log.SubmitCommand;
 import io.synod.cli.log.TailCommand;
@@ -60,7 +61,8 @@ public final class SynodCommand implements Runnable {
     /** The commands of this jar, in the order of the help. The commands of the tools follow {@code simulate}. */
     private static final List<Class<?>> COMMANDS = List.of(DemoCommand.class, UpCommand.class, StartCommand.class,
             StopCommand.class, RestartCommand.class, StatusCommand.class, MembersCommand.class, UpgradeCommand.class,
-            LogsCommand.class, SubmitCommand.class, TailCommand.class, TrimCommand.class, RejoinCommand.class,
+            LogsCommand.class, SubmitCommand.class, TailCommand.class, TrimCommand.class, ObjectsCommand.class,
+            RejoinCommand.class,
             RecoverCommand.class, BackupCommand.class, RestoreCommand.class, KeygenCommand.class, BenchCommand.class,
             KclientCommand.class, LearnerCommand.class, SimulatePlaceholder.class, TokenCommand.class, RunCommand.class,
             CompletionCommand.class, VersionCommand.class, HelpCommand.class);

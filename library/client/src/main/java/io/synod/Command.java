@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * A method of a replicated interface that changes the state. Each call is a value of the log, and every copy runs it once, in the same order,
- * so it must depend on its arguments and the state alone: no clock, no random numbers, no order of a {@code HashMap}. What it throws is its
- * result. The log keeps the name and the types of the parameters: a copy that finds a command it does not have stops.
+ * so it must depend on its arguments, the state and {@link CommandContext} alone: no clock, no random numbers, no order of a {@code HashMap}. What it
+ * throws is its result, and what it has changed until then stays. The log keeps the name and the types of the parameters, which cannot change.
  */
 @Documented
 @Target(ElementType.METHOD)

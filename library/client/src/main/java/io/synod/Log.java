@@ -5,8 +5,8 @@ import io.synod.internal.append.Appender;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LogFeed;
 import io.synod.internal.read.ReadPointQuestions;
-import io.synod.internal.replicate.MachineEntry;
 import io.synod.protocol.LogId;
+import io.synod.protocol.entry.ObjectLayout;
 import io.synod.submission.ValueOutcome;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +61,7 @@ public final class Log<T> {
     private CompletableFuture<Position> submit(T value, @Nullable String key) {
         CompletableFuture<Position> position = new CompletableFuture<>();
         byte[] bytes = codec.encode(value);
-        if (MachineEntry.isCommand(ByteBuffer.wrap(bytes))) {
+        if (ObjectLayout.isOfObject(ByteBuffer.wrap(bytes))) {
             throw new IllegalArgumentException("the value begins like the command of a replicated object");
         }
         try {

@@ -2,8 +2,8 @@ package io.synod;
 
 import io.synod.internal.Failure;
 import io.synod.internal.read.LogFeed;
-import io.synod.internal.replicate.MachineEntry;
 import io.synod.protocol.LogId;
+import io.synod.protocol.entry.ObjectLayout;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -66,7 +66,7 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
 
         @Override
         public void value(long instance, int index, ByteBuffer value) {
-            if (MachineEntry.isCommand(value)) {
+            if (ObjectLayout.isOfObject(value)) {
                 return;
             }
             byte[] bytes = new byte[value.remaining()];

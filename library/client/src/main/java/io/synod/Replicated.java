@@ -6,9 +6,12 @@ import io.synod.internal.replicate.ObjectCopy;
 import io.synod.internal.replicate.ReplicatedObject;
 import io.synod.internal.replicate.ReplicatedObject.Sending;
 import java.lang.reflect.Method;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +47,7 @@ public final class Replicated<T> implements AutoCloseable {
 
     /**
      * The object for commands. A call returns when the command has run here, with what it returned, or throws what it threw; a
-     * {@link RefusedException} says that it certainly never runs, an {@link UnknownOutcomeException} that it may have. Queries are answered as by
+     * {@link RefusedException} or a {@link NotActiveException} says that it certainly never runs, an {@link UnknownOutcomeException} that it may have. Queries are answered as by
      * {@link #read}.
      */
     public T call() {
@@ -93,7 +96,7 @@ public final class Replicated<T> implements AutoCloseable {
         }
         CompletableFuture<R> result = new CompletableFuture<>();
         var unused = called.whenCompleteAsync((outcome, failure) -> {
-            Throwable thrown = failure == null ? outcome.failure() : SynodException.of(failure);
+            Throwable thrown = failure == null ? forApplication(outcome.failure()) : SynodException.of(failure);
             if (thrown == null) {
                 result.complete(cast(outcome.value()));
             } else {
@@ -103,9 +106,58 @@ public final class Replicated<T> implements AutoCloseable {
         return result;
     }
 
+    private static @Nullable Exception forApplication(@Nullable Exception thrown) {
+        return thrown instanceof Failure ? SynodException.of(thrown) : thrown;
+    }
+
     @SuppressWarnings({"unchecked", "NullAway"}) // the command's result is of the type that the function returned
     private static <R> R cast(@Nullable Object value) {
         return (R) value;
+    }
+
+    /**
+     * Has a listener told of the events that commands {@linkplain CommandContext#emit emit} from now on, at any copy. Events of commands
+     * that this copy only replays, as after a restart, are not told. Listeners run one at a time, in the order of the log, on a thread of
+     * their own, and may call this object. Events that are missed, as by listeners that are 100,000 behind, show in
+     * {@link Synod#copyWarnings}.
+     *
+     * @param type events of other classes are left out
+     */
+    public <E> Registration listen(Class<E> type, Consumer<? super Event<E>> listener) {
+        return object.listen(emitted -> {
+            if (type.isInstance(emitted.event())) {
+                listener.accept(new Event<>(Position.of(emitted.log(), emitted.instance(), emitted.index()),
+                        Instant.ofEpochMilli(emitted.millis()), type.cast(emitted.event())));
+            }
+        })::run;
+    }
+
+    /**
+     * Returns the number of the active {@link Version}, as a linearizable query would see it.
+     *
+     * @throws SynodException if the cluster does not answer, or this copy has stopped
+     */
+    public int activeVersion() {
+        try {
+            return object.activeVersion();
+        } catch (Failure e) {
+            throw SynodException.of(e);
+        }
+    }
+
+    /**
+     * Activates the version of this process's code, unless it is active. That takes about two seconds, in which older copies may object.
+     * No process can go back to an older version afterwards.
+     *
+     * @throws NotActiveException if a running copy is older, or the migration fails
+     * @throws SynodException if the cluster does not answer, or this copy has stopped
+     */
+    public void activate() {
+        try {
+            object.activate();
+        } catch (Failure e) {
+            throw SynodException.of(e);
+        }
     }
 
     /** The last instance of the log whose commands have all run at this copy; 0 for none. */
@@ -118,7 +170,11 @@ public final class Replicated<T> implements AutoCloseable {
         return object.whyFailed();
     }
 
-    /** Lets this copy go; the others live on. Waits up to a second for commands of {@link #asyncWithNext}. */
+    List<String> warnings() {
+        return object.warnings();
+    }
+
+    /** Lets this copy go; the others live on. Waits up to a second each for commands of {@link #asyncWithNext}, and for a last snapshot. */
     @Override
     public void close() {
         object.close();

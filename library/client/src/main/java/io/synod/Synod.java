@@ -115,6 +115,7 @@ public final class Synod implements AutoCloseable {
         try {
             Appender appender = Appender.start(attachment.nodes(),
                     attachment.settings().get().withLocates(forApplication), callbacks, forApplication);
+            learners.follow(appender.node().node()::memberships);
             return new OwnNode(appender, LocalLog.of(appender.client(), appender.node(), learners));
         } catch (ConfigurationException e) {
             throw new SynodException(String.valueOf(e.getMessage()), e);
@@ -155,7 +156,7 @@ public final class Synod implements AutoCloseable {
      */
     public <T> Replicated<T> replicate(String name, Class<T> type, T object) {
         OwnNode node = commands();
-        ObjectCopy<T> copy = LocalCopy.copyOf(type, object);
+        ObjectCopy<T> copy = Annotations.copyOf(type, object);
         Replicated<T> replicated = new Replicated<>(copy,
                 new ReplicatedObject<>(name, copy, node.appender(), node.log(), learners), node.appender()::callBack);
         synchronized (this) {
@@ -170,7 +171,7 @@ public final class Synod implements AutoCloseable {
                 sum(Appender::bytesUnderWay));
     }
 
-    /** Returns one line for each copy of a replicated object that has stopped here and is not closed. The line says why. */
+    /** Returns one line for each copy of a replicated object that answers no call here, for now or for good, and is not closed. The line says why. */
     public synchronized List<String> stoppedCopies() {
         List<String> lines = new ArrayList<>();
         for (Replicated<?> replicated : open) {
@@ -180,6 +181,11 @@ public final class Synod implements AutoCloseable {
             }
         }
         return lines;
+    }
+
+    /** Returns one line for each problem with which a copy goes on answering, such as snapshots that learners refuse. */
+    public synchronized List<String> copyWarnings() {
+        return open.stream().flatMap(replicated -> replicated.warnings().stream()).toList();
     }
 
     private long sum(ToLongFunction<Appender> count) {

@@ -25,6 +25,7 @@ public class SynodException extends RuntimeException {
         Throwable cause = failure.getCause();
         return switch (failure) {
             case CompletionException unused when cause != null -> of(cause);
+            case Failure.NotActive unused -> new NotActiveException(message);
             case Failure.LogGone unused -> new LogGoneException(message);
             case Failure.OutcomeUnknown unused -> new UnknownOutcomeException(message);
             case Failure.Refused refused -> new RefusedException(RefusedException.Reason.of(refused.reason()), message);

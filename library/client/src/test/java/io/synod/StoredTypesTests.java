@@ -134,8 +134,12 @@ class StoredTypesTests {
     }
 
     private InMemory restored() {
+        return restored(copy.save());
+    }
+
+    private static InMemory restored(byte[] snapshot) {
         InMemory other = new InMemory();
-        new LocalCopy<>(Bank.class, other).restore(copy.save());
+        new LocalCopy<>(Bank.class, other).restore(snapshot);
         return other;
     }
 
@@ -163,13 +167,14 @@ class StoredTypesTests {
     }
 
     @Test
-    void whatLostItsComparatorKeepsItsOrderAndTakesNothingNew() {
+    void whatLostItsComparatorInFormat2KeepsItsOrderAndTakesNothingNew() {
         bank.books.add(new TreeMap<>(Comparator.comparing(String::valueOf)));
         bank.books.getFirst().putAll(Map.of(9, "a", 10, "b"));
         bank.queues.add(new TreeSet<>(Comparator.comparing(String::valueOf)));
 
-        InMemory other = restored();
+        InMemory other = restored(copy.saveCanonical());
 
+        assertThatThrownBy(copy::save).hasMessageContaining("InMemory.books: the comparator of a TreeMap");
         assertThat(other.books).hasToString("[{10=b, 9=a}]");
         assertThat(new LocalCopy<>(Bank.class, other).saveCanonical()).isEqualTo(copy.saveCanonical());
         assertThatThrownBy(() -> other.books.getFirst().putIfAbsent(1, "c")).isInstanceOf(Error.class)
@@ -181,7 +186,9 @@ class StoredTypesTests {
     void aHeapWhoseComparatorCannotBeRestoredIsNamed() {
         bank.queues.add(new PriorityQueue<>(Comparator.comparing(String::valueOf)));
 
-        assertThatThrownBy(this::restored).hasMessageContaining("comparator of a Collection<Integer>");
+        assertThatThrownBy(copy::save).hasMessageContaining("comparator of a PriorityQueue");
+        assertThatThrownBy(() -> restored(copy.saveCanonical()))
+                .hasMessageContaining("comparator of a Collection<Integer>");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.synod.cli.cluster;
 
 import io.synod.cli.shared.Rest;
+import io.synod.cli.shared.TextTable;
 import io.synod.cluster.ClusterFile;
 import io.synod.protocol.NodeType;
 import java.io.BufferedReader;

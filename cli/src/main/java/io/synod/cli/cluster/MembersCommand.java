@@ -6,6 +6,7 @@ import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.MembersCalls;
 import io.synod.cli.shared.OutputFormat;
+import io.synod.cli.shared.TextTable;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.Ranges;
 import io.synod.protocol.NodeId;

@@ -2,6 +2,7 @@ package io.synod.cli.cluster;
 
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.TextTable;
 import io.synod.protocol.RoleType;
 import java.io.PrintWriter;
 import java.util.List;

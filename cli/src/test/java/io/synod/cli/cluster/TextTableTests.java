@@ -2,6 +2,7 @@ package io.synod.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.cli.shared.TextTable;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;

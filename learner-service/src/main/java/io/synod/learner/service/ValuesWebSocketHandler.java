@@ -23,8 +23,8 @@ import org.springframework.web.socket.adapter.NativeWebSocketSession;
 import org.springframework.web.socket.handler.AbstractWebSocketHandler;
 
 /**
- * {@code /ws/values}: every delivered value in order, as one JSON text frame each, or with the subprotocol
- * {@value Frames#BINARY_PROTOCOL} as binary frames of many. {@link ValuesHandshake} has read what is asked for.
+ * {@code /ws/values}: every delivered value in order, as one JSON text frame each, or with a subprotocol of
+ * {@link Frames#PROTOCOLS} as binary frames of many. {@link ValuesHandshake} has read what is asked for.
  */
 final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements SubProtocolCapable {
 
@@ -49,7 +49,7 @@ final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements S
 
     @Override
     public List<String> getSubProtocols() {
-        return List.of(Frames.BINARY_PROTOCOL);
+        return Frames.PROTOCOLS;
     }
 
     @Override
@@ -61,10 +61,12 @@ final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements S
         }
         session.getUserProperties().put(SEND_TIMEOUT, TimeUnit.NANOSECONDS.toMillis(silenceNanosMax));
         SubscriberSocket connection = new SpringSubscriberSocket(socket, session.getBasicRemote());
-        boolean binary = Frames.BINARY_PROTOCOL.equals(socket.getAcceptedProtocol());
+        String protocol = String.valueOf(socket.getAcceptedProtocol());
+        boolean binary = Frames.PROTOCOLS.contains(protocol);
         session.getBasicRemote().setBatchingAllowed(!binary);
         subscribers.subscribe(subscription, connection,
-                binary ? new Frames.Binary(connection, delivered) : new Frames.Json(connection, json, delivered),
+                binary ? new Frames.Binary(connection, delivered, protocol)
+                        : new Frames.Json(connection, json, delivered),
                 silenceNanosMax, subscriber -> socket.getAttributes().put(SUBSCRIBER, subscriber));
     }
 

@@ -29,6 +29,26 @@ public sealed class Failure extends RuntimeException {
         }
     }
 
+    /** The active version of an object lacks what a call needs, or another version cannot be activated. */
+    public static final class NotActive extends Failure {
+
+        private static final long serialVersionUID = 1L;
+
+        public NotActive(String message) {
+            super(message);
+        }
+    }
+
+    /** A command or a query has thrown an {@link Error}, which is the cause. */
+    public static final class ErrorThrown extends Failure {
+
+        private static final long serialVersionUID = 1L;
+
+        public ErrorThrown(String operation, Throwable error) {
+            super(operation + " failed: " + error, error);
+        }
+    }
+
     /** The value is certainly not in the log. */
     public static final class Refused extends Failure {
         private static final long serialVersionUID = 1L;

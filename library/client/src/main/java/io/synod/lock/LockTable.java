@@ -5,7 +5,7 @@ import io.synod.Query;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who holds which lock, and who waits for it. Time is no part of it: whoever waits measures by itself how long it has seen no renewal, and says
+ * Who holds which lock, and who waits for it. No command decides by time: whoever waits measures how long there was no renewal, and says
  * which one it saw last.
  */
 interface LockTable {
@@ -44,6 +44,10 @@ interface LockTable {
     /** Whether a question waits for its turn. */
     @Query
     boolean isWaiting(String key, long process, long number);
+
+    /** Returns for how many milliseconds a holder has certainly not renewed its lock, as far as this copy knows. */
+    @Query
+    long silentMillis(String key, long fence, long renewals);
 
     /** Who holds the lock; null for nobody. */
     @Query

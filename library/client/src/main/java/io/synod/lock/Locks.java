@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locks by name, of which one process at a time holds each. They are leases: a process that ends or hangs loses its locks, after a contender has
- * itself seen no renewal for the lease, so that no two clocks are compared. Who waits first gets a lock first. Thread-safe.
+ * Locks by name, of which one process at a time holds each. They are leases: a process that ends or hangs loses its locks, when a contender has
+ * seen no renewal for the lease. It measures that by its own clock, and the time before its start by the log's time. Who waits first gets a lock first. Thread-safe.
  *
  * <pre>{@code
  * Locks locks = new Locks(synod, "locks");
@@ -51,7 +51,8 @@ public final class Locks implements AutoCloseable {
 
     /** @param name names the set of locks in the log; every process that shares them gives the same */
     public Locks(Synod synod, String name) {
-        replicated = synod.replicate(name, LockTable.class, new LocksInMemory(this::granted));
+        replicated =
+                synod.replicate(name, LockTable.class, new LocksInMemory(this::granted, new LocksInMemory.Clocks() {}));
         var unused =
                 renewals.scheduleWithFixedDelay(this::renewAll, RENEWAL_MILLIS, RENEWAL_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -199,7 +200,7 @@ public final class Locks implements AutoCloseable {
     }
 
     /**
-     * Takes a lock from its holder if that was not heard of for its lease while this process looked. Returns for how many more nanoseconds the
+     * Takes a lock from its holder if that was not heard of for its lease. Returns for how many more nanoseconds the
      * holder has its lock at least; 0 if it has lost it, or there is none.
      */
     private long expireIfSilent(String key) {
@@ -208,10 +209,12 @@ public final class Locks implements AutoCloseable {
             seen.remove(key);
             return 0;
         }
+        long silentMillis = replicated.local().silentMillis(key, holder.fence(), holder.renewals());
         long now = System.nanoTime();
         Seen last = seen.compute(key, (name, before) -> before != null && before.fence == holder.fence()
                 && before.renewals == holder.renewals() ? before : new Seen(holder.fence(), holder.renewals(), now));
-        long left = last.sinceNanos + TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis()) - now;
+        long silentNanos = Math.max(now - last.sinceNanos, TimeUnit.MILLISECONDS.toNanos(silentMillis));
+        long left = TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis()) - silentNanos;
         if (left > 0) {
             return left;
         }

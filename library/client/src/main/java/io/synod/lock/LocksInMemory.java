@@ -1,12 +1,15 @@
 package io.synod.lock;
 
+import io.synod.CommandContext;
+
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The table itself. Every copy is the same, but for who is told of a lock that passes on. */
+/** The table itself. Every copy is the same, but for who is told of a lock that passes on, and for when it has heard of holders. */
 final class LocksInMemory implements LockTable {
 
     /** Is told in which turn a lock was granted to one that waited. Called where commands run, so it must not wait. */
@@ -22,11 +25,37 @@ final class LocksInMemory implements LockTable {
         private final Deque<Waiting> waiting = new ArrayDeque<>();
     }
 
+    /** What a copy knows of time. Tests have their own. */
+    interface Clocks {
+
+        /** Returns the log's time in milliseconds since 1970; 0 if it has none. */
+        default long logMillis() {
+            return CommandContext.hasTime() ? CommandContext.now().toEpochMilli() : 0;
+        }
+
+        default boolean isReplay() {
+            return CommandContext.isReplay();
+        }
+    }
+
+    /** When this process saw a holder's grant or last renewal come. */
+    private record Heard(Holder holder, long nanos) {}
+
+    /** The log's times under two leaders may differ by so much. */
+    private static final long TIME_ERROR_MILLIS = 1_000;
+
+    private final transient Map<String, Heard> heard = new HashMap<>();
     private final transient Listener listener;
+    private final transient Clocks clocks;
     private final Map<String, Lock> locks = new HashMap<>();
+
+    /** Holds the log's time at each holder's grant or last renewal. */
+    private final Map<String, Long> renewedMillis = new HashMap<>();
+
     private long fences;
 
-    LocksInMemory(Listener listener) {
+    LocksInMemory(Listener listener, Clocks clocks) {
+        this.clocks = clocks;
         this.listener = listener;
     }
 
@@ -39,13 +68,36 @@ final class LocksInMemory implements LockTable {
             }
             return 0;
         }
-        return grant(lock, new Waiting(process, number, leaseMillis)).fence();
+        return grant(key, lock, new Waiting(process, number, leaseMillis)).fence();
     }
 
-    private Holder grant(Lock lock, Waiting to) {
+    private Holder grant(String key, Lock lock, Waiting to) {
         Holder holder = new Holder(to.process, to.number, ++fences, 0, to.leaseMillis);
-        lock.holder = holder;
+        hold(key, lock, holder);
         return holder;
+    }
+
+    private void hold(String key, Lock lock, Holder holder) {
+        lock.holder = holder;
+        renewedMillis.put(key, clocks.logMillis());
+        if (!clocks.isReplay()) {
+            heard.put(key, new Heard(holder, System.nanoTime()));
+        }
+    }
+
+    /** The log's time counts only for what happened before this copy started. For all else this process's own clock does. */
+    @Override
+    public long silentMillis(String key, long fence, long renewals) {
+        Holder holder = holder(key);
+        if (holder == null || holder.fence() != fence || holder.renewals() != renewals) {
+            return 0;
+        }
+        Heard last = heard.get(key);
+        if (last != null && last.holder.equals(holder)) {
+            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - last.nanos);
+        }
+        long renewed = renewedMillis.getOrDefault(key, 0L);
+        return renewed == 0 ? 0 : Math.max(0, clocks.logMillis() - renewed - TIME_ERROR_MILLIS);
     }
 
     private @Nullable Lock heldUnder(String key, long fence) {
@@ -60,7 +112,7 @@ final class LocksInMemory implements LockTable {
             return false;
         }
         Holder before = lock.holder;
-        lock.holder = new Holder(before.process(), before.number(), fence, before.renewals() + 1, leaseMillis);
+        hold(key, lock, new Holder(before.process(), before.number(), fence, before.renewals() + 1, leaseMillis));
         return true;
     }
 
@@ -73,8 +125,10 @@ final class LocksInMemory implements LockTable {
         Waiting next = lock.waiting.pollFirst();
         if (next == null) {
             locks.remove(key);
+            heard.remove(key);
+            renewedMillis.remove(key);
         } else {
-            listener.granted(grant(lock, next));
+            listener.granted(grant(key, lock, next));
         }
         return true;
     }

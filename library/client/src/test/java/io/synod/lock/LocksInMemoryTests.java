@@ -10,7 +10,33 @@ import org.junit.jupiter.api.Test;
 class LocksInMemoryTests {
 
     private final List<Holder> granted = new ArrayList<>();
-    private final LocksInMemory locks = new LocksInMemory(granted::add);
+    private long logMillis = 5_000;
+    private boolean isReplay;
+    private final LocksInMemory locks = new LocksInMemory(granted::add, new LocksInMemory.Clocks() {
+        @Override
+        public long logMillis() {
+            return logMillis;
+        }
+
+        @Override
+        public boolean isReplay() {
+            return isReplay;
+        }
+    });
+
+    @Test
+    void theLogsTimeCountsOnlyForARenewalThatCameBeforeThisProcess() {
+        isReplay = true;
+        long early = locks.acquire("a", 1, 1, 100, true);
+        isReplay = false;
+        long late = locks.acquire("b", 1, 2, 100, true);
+
+        logMillis += 3_601_000;
+
+        assertThat(locks.silentMillis("a", early, 0)).isEqualTo(3_600_000);
+        assertThat(locks.silentMillis("a", early, 1)).as("another renewal").isZero();
+        assertThat(locks.silentMillis("b", late, 0)).isLessThan(60_000);
+    }
 
     @Test
     void whoWaitsGetsTheLockInTurnAndEachHolderAHigherNumber() {

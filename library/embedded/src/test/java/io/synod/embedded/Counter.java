@@ -11,6 +11,11 @@ interface Counter {
     @Command
     long add(long amount);
 
+    @Command
+    default long addLength(byte[] bytes) {
+        return add(bytes.length);
+    }
+
     @Query
     long sum();
 

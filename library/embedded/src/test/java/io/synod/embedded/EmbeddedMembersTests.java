@@ -120,10 +120,11 @@ class EmbeddedMembersTests {
                 IntStream.range(0, 5).forEach(_ -> log.append(new byte[1 << 20]).join());
                 long first = last("firstInstance", members.call(2, "/api/values?from=latest", null));
                 return first > 1
-                        && last("instance", members.call(0, "/api/checkpoints?name=counter", null)) > first + 40;
+                        && last("instance", members.call(0, "/api/checkpoints?name=synod-object/counter", null))
+                                > first + 40;
             });
 
-            assertThat(members.call(2, "/api/checkpoints?name=counter", null).body()).isEqualTo("[]");
+            assertThat(members.call(2, "/api/checkpoints?name=synod-object/counter", null).body()).isEqualTo("[]");
             assertThat(Counter.at(members.synod(2)).read().sum()).isEqualTo(7);
         }
     }

@@ -2,8 +2,10 @@ package io.synod.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.synod.Codec;
+import io.synod.Log;
 import io.synod.LogReader;
 import io.synod.Position;
 import io.synod.RefusedException;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,5 +140,26 @@ class SingleNodeTests {
     static void assertRefused(EmbeddedSynod.Builder node, String cause) {
         assertThatThrownBy(node::start).isInstanceOf(SynodException.class).hasMessageContaining(cause)
                 .hasMessageNotContaining("\n");
+    }
+
+    @Test
+    void anObjectThatNoProcessRunsOutlivesRetentionAndDoesNotHoldTheLogBack() throws Exception {
+        try (Synod synod =
+                EmbeddedSynod.single().directory(directory).property("paxos.learner.retention.bytes", "20MB").start()) {
+            Log<byte[]> log = synod.log(Codec.BYTES);
+            Replicated<Counter> counter = Counter.at(synod);
+            // After commands of this size a copy that is closed leaves no snapshot.
+            IntStream.range(0, 9).forEach(_ -> counter.call().addLength(new byte[1_000_000]));
+            counter.close();
+            Position after = log.append(new byte[1]).join();
+            await().atMost(Duration.ofSeconds(50)).pollInterval(Duration.ofMillis(1)).until(() -> {
+                IntStream.range(0, 5).forEach(_ -> log.append(new byte[1 << 20]).join());
+                try (LogReader<byte[]> reader = log.readAll()) {
+                    return after.isBefore(Objects.requireNonNull(reader.poll(Duration.ofSeconds(10))).position());
+                }
+            });
+
+            assertThat(Counter.at(synod).read().sum()).isEqualTo(9_000_000);
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.synod.spring;
 
+import io.synod.CommandContext;
+
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -7,31 +9,30 @@ import org.jspecify.annotations.Nullable;
 /** The table itself; it tells this process of every change. */
 final class MetadataInMemory implements MetadataTable {
 
-    /** Called where commands run, so it must not wait. */
-    @FunctionalInterface
-    interface Listener {
+    /**
+     * A change of a key.
+     *
+     * @param before null if the key is new
+     * @param after null if the key is gone
+     */
+    record Change(String key, @Nullable String before, @Nullable String after) {}
 
-        /** @param before null if the key is new, and {@code after} is null if it is gone */
-        void changed(String key, @Nullable String before, @Nullable String after);
-    }
-
-    private final transient Listener listener;
     private final Map<String, String> values = new HashMap<>();
 
-    MetadataInMemory(Listener listener) {
-        this.listener = listener;
+    private static void changed(String key, @Nullable String before, @Nullable String after) {
+        CommandContext.emit(new Change(key, before, after));
     }
 
     @Override
     public void put(String key, String value) {
-        listener.changed(key, values.put(key, value), value);
+        changed(key, values.put(key, value), value);
     }
 
     @Override
     public @Nullable String putIfAbsent(String key, String value) {
         String before = values.putIfAbsent(key, value);
         if (before == null) {
-            listener.changed(key, null, value);
+            changed(key, null, value);
         }
         return before;
     }
@@ -40,7 +41,7 @@ final class MetadataInMemory implements MetadataTable {
     public boolean replace(String key, String oldValue, String newValue) {
         boolean replaced = values.replace(key, oldValue, newValue);
         if (replaced) {
-            listener.changed(key, oldValue, newValue);
+            changed(key, oldValue, newValue);
         }
         return replaced;
     }
@@ -49,7 +50,7 @@ final class MetadataInMemory implements MetadataTable {
     public @Nullable String remove(String key) {
         String before = values.remove(key);
         if (before != null) {
-            listener.changed(key, before, null);
+            changed(key, before, null);
         }
         return before;
     }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
-/** Up while a learner can tell how far the log is, which takes a quorum of acceptors, and no copy or adapter has failed. */
+/** Up while a learner can tell how far the log is, which takes a quorum of acceptors, and no copy or adapter has failed. Lesser problems of copies are details. */
 final class SynodHealthIndicator extends AbstractHealthIndicator {
 
     private static final long ANSWER_SECONDS_MAX = 2;
@@ -32,6 +32,10 @@ final class SynodHealthIndicator extends AbstractHealthIndicator {
             if (problem != null) {
                 problems.add(problem);
             }
+        }
+        List<String> warnings = synod.copyWarnings();
+        if (!warnings.isEmpty()) {
+            builder.withDetail("warnings", warnings);
         }
         if (!problems.isEmpty()) {
             builder.down().withDetail("problems", problems);

@@ -1,11 +1,10 @@
 package io.synod.spring;
 
+import io.synod.Registration;
 import io.synod.Replicated;
 import io.synod.Synod;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.integration.metadata.ListenableMetadataStore;
 import org.springframework.integration.metadata.MetadataStoreListener;
@@ -15,20 +14,12 @@ import org.springframework.integration.metadata.MetadataStoreListener;
  */
 public final class SynodMetadataStore implements ListenableMetadataStore, AutoCloseable {
 
-    private final List<MetadataStoreListener> listeners = new CopyOnWriteArrayList<>();
-    private final ExecutorService told =
-            Executors.newSingleThreadExecutor(Thread.ofPlatform().name("synod-metadata").daemon().factory());
+    private final Map<MetadataStoreListener, Registration> listeners = new ConcurrentHashMap<>();
     private final Replicated<MetadataTable> table;
 
     /** @param name names the store in the log; every process that shares it gives the same */
     public SynodMetadataStore(Synod synod, String name) {
-        table = synod.replicate(name, MetadataTable.class, new MetadataInMemory(this::changed));
-    }
-
-    private void changed(String key, @Nullable String before, @Nullable String after) {
-        if (!listeners.isEmpty()) {
-            told.execute(() -> listeners.forEach(listener -> tell(listener, key, before, after)));
-        }
+        table = synod.replicate(name, MetadataTable.class, new MetadataInMemory());
     }
 
     private static void tell(MetadataStoreListener listener, String key, @Nullable String before,
@@ -70,17 +61,21 @@ public final class SynodMetadataStore implements ListenableMetadataStore, AutoCl
     /** Adds one that is told of every change from now on, whichever process makes it, on a thread of this store. */
     @Override
     public void addListener(MetadataStoreListener listener) {
-        listeners.add(listener);
+        listeners.computeIfAbsent(listener, added -> table.listen(MetadataInMemory.Change.class,
+                event -> tell(added, event.value().key(), event.value().before(), event.value().after())));
     }
 
     @Override
     public void removeListener(MetadataStoreListener listener) {
-        listeners.remove(listener);
+        Registration removed = listeners.remove(listener);
+        if (removed != null) {
+            removed.close();
+        }
     }
 
     @Override
     public void close() {
         table.close();
-        told.shutdown();
+
     }
 }

@@ -8,7 +8,7 @@ import io.synod.Statistics;
 import io.synod.Synod;
 import java.util.function.ToDoubleFunction;
 
-/** {@code synod.submissions}, by outcome, {@code synod.submissions.under.way} in bytes, and {@code synod.copies.stopped}. */
+/** {@code synod.submissions}, by outcome, {@code synod.submissions.under.way} in bytes, {@code synod.copies.stopped} and {@code synod.copies.warnings}. */
 final class SynodMetrics implements MeterBinder {
 
     private final Synod synod;
@@ -25,7 +25,10 @@ final class SynodMetrics implements MeterBinder {
         Gauge.builder("synod.submissions.under.way", synod, it -> it.statistics().bytesUnderWay()).baseUnit("bytes")
                 .description("Values and commands that have no outcome yet").register(registry);
         Gauge.builder("synod.copies.stopped", synod, it -> it.stoppedCopies().size())
-                .description("Copies of replicated objects that have stopped without being closed").register(registry);
+                .description("Copies of replicated objects that answer no call, and are not closed").register(registry);
+        Gauge.builder("synod.copies.warnings", synod, it -> it.copyWarnings().size())
+                .description("Problems with which copies of replicated objects go on, such as refused snapshots")
+                .register(registry);
     }
 
     private void count(MeterRegistry registry, String outcome, ToDoubleFunction<Statistics> value) {

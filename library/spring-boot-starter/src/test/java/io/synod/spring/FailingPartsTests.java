@@ -148,10 +148,11 @@ class FailingPartsTests {
     void aCopyThatHasStoppedShowsInHealthAndMetricsUntilItIsClosed() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         new SynodMetrics(synod).bindTo(registry);
-        Replicated<Older> older = synod.replicate("counter", Older.class, new Counter());
+
         assertThat(health().getStatus()).isEqualTo(Status.UP);
 
         synod.replicate("counter", Newer.class, new Counter()).call().add();
+        Replicated<Older> older = synod.replicate("counter", Older.class, new Counter());
         await().until(() -> health().getStatus().equals(Status.DOWN));
         assertThat(health().getDetails().toString()).contains("'counter' has stopped");
         assertThat(registry.get("synod.copies.stopped").gauge().value()).isEqualTo(1);

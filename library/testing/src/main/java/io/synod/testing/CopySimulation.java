@@ -1,16 +1,20 @@
 package io.synod.testing;
 
-import io.synod.LocalCopy;
+import io.synod.testing.internal.CopyRun;
+import io.synod.testing.internal.SimulatedCode;
+import io.synod.testing.internal.SimulatedLog;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs an application's replicated object in a simulated cluster, for a plain unit test: no process, no container, no network. Several copies
- * run the same commands while copies are killed, snapshots are taken and restored, and commands are called again. Every run is drawn from a
+ * run the same commands while copies are killed, snapshots are taken and restored, commands are called again, and time passes for timers. Every run is drawn from a
  * seed.
  *
  * {@snippet :
@@ -38,6 +42,7 @@ public final class CopySimulation<T> {
     private final Class<T> type;
     private final Supplier<? extends T> copies;
     private final ArrayList<BiConsumer<? super T, ? super Random>> calls = new ArrayList<>();
+    private @Nullable CopySimulation<?> former;
     private int seeds = 1_000;
     private long first = 1;
 
@@ -67,6 +72,17 @@ public final class CopySimulation<T> {
         return this;
     }
 
+    /**
+     * Has each run begin with an earlier version of the object. Copies are then replaced one at a time, by this version and by the
+     * earlier one again, until this version is activated. Each version makes its own calls; one that the active version lacks is refused.
+     *
+     * @param earlier describes the earlier version and its calls; its seeds do not count
+     */
+    public CopySimulation<T> rollingOutOver(CopySimulation<?> earlier) {
+        former = earlier;
+        return this;
+    }
+
     /** How many runs there are; 1,000 unless told otherwise. */
     public CopySimulation<T> seeds(int count) {
         if (count < 1) {
@@ -90,13 +106,12 @@ public final class CopySimulation<T> {
      * @throws IllegalStateException if no calls were given
      */
     public void run() {
-        if (calls.isEmpty()) {
-            throw new IllegalStateException("calls(...) must say what is called");
-        }
+        SimulatedCode<T> code = code();
+        SimulatedCode<?> earlier = former == null ? null : former.code();
         long begun = System.nanoTime();
-        List<SimulatedLog<T>> early = new ArrayList<>();
+        List<SimulatedLog> early = new ArrayList<>();
         for (long seed = first; seed < first + seeds; seed++) {
-            SimulatedLog<T> log = new CopyRun<>(seed, this::newCopy, calls).run();
+            SimulatedLog log = new CopyRun(seed, earlier, code).run();
             if (early.size() < REPEATED_LATER) {
                 early.add(log);
             }
@@ -105,12 +120,15 @@ public final class CopySimulation<T> {
         for (int repeat = 0; repeat < REPEATS; repeat++) {
             // Never the same pause twice, or all might fall into even milliseconds.
             sleepUntil(System.nanoTime() + repeat * 1_000_000L);
-            early.forEach(log -> log.replay(newCopy()));
+            early.forEach(log -> log.replay(code));
         }
     }
 
-    private LocalCopy<T> newCopy() {
-        return new LocalCopy<>(type, copies.get());
+    private SimulatedCode<T> code() {
+        if (calls.isEmpty()) {
+            throw new IllegalStateException("calls(...) must say what is called");
+        }
+        return new SimulatedCode<>(type, copies, calls);
     }
 
     private static void sleepUntil(long nanos) {

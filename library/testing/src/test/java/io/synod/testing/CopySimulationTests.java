@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.Command;
+import io.synod.CommandContext;
 import io.synod.Query;
+import io.synod.Version;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -143,5 +145,32 @@ class CopySimulationTests {
                 return deposit(account, 1);
             }
         }, "changed its state by the query balance(account");
+    }
+
+    @Version(2)
+    static class WithAFee extends Sound {
+        int fee() {
+            return 1;
+        }
+
+        @Override
+        public long deposit(String account, long cents) {
+            return super.deposit(account, cents + fee());
+        }
+    }
+
+    @Version(2)
+    static final class WithAFeeOnceActive extends WithAFee {
+        @Override
+        int fee() {
+            return CommandContext.activeVersion() - 1;
+        }
+    }
+
+    @Test
+    void aNewerVersionThatBehavesOtherwiseBeforeItIsActiveIsFound() {
+        assertThatThrownBy(() -> simulation(WithAFee::new).rollingOutOver(simulation(Sound::new)).run())
+                .isInstanceOf(AssertionError.class).hasMessageContaining("newer than the active version");
+        simulation(WithAFeeOnceActive::new).rollingOutOver(simulation(Sound::new)).seeds(200).run();
     }
 }

@@ -32,6 +32,7 @@ final class HttpRightsManager implements AuthorizationManager<HttpServletRequest
     /** Returns the role that a request takes; null for none. */
     static @Nullable HttpRole needed(HttpServletRequest request) {
         String info = request.getPathInfo();
-        return HttpRights.needed(request.getMethod(), request.getServletPath() + (info == null ? "" : info));
+        return HttpRights.needed(request.getMethod(), request.getServletPath() + (info == null ? "" : info),
+                () -> request.getParameterValues("name"));
     }
 }

@@ -43,7 +43,7 @@ class GuardTests {
             "PUT,/api/checkpoints/7,OPERATOR", "POST,/actuator/trim,OPERATOR", "POST,/actuator/loggers/x,OPERATOR",
             "POST,/actuator/health,OPERATOR", "DELETE,/api/values,OPERATOR", "POST,/anything/new,OPERATOR"})
     void aCallTakesItsRoleAndOneThatNobodyThoughtOfTakesTheMost(String method, String path, @Nullable HttpRole role) {
-        assertThat(HttpRights.needed(method, path)).isEqualTo(role);
+        assertThat(HttpRights.needed(method, path, () -> null)).isEqualTo(role);
     }
 
     @Test

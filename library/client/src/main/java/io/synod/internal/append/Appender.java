@@ -28,6 +28,7 @@ public final class Appender implements AutoCloseable {
     private static final long PUT_OFF_BYTES_MAX = 1L << 20;
 
     private final Client client;
+    private final long deadlineNanos;
     private final ClientNode node;
     private final ValueSubmissions submissions;
     private final Callbacks callbacks;
@@ -50,6 +51,7 @@ public final class Appender implements AutoCloseable {
         this.node = nodes.apply(client);
         this.submissions = new ValueSubmissions(client, node::loop);
         this.callbacks = callbacks;
+        this.deadlineNanos = settings.deadlineNanos();
         this.outcomes = forApplication ? this::callBack : Runnable::run;
         node.addOutputs(output -> {
             if (output instanceof ClientOutput.SessionOpened) {
@@ -101,6 +103,21 @@ public final class Appender implements AutoCloseable {
     public void submit(List<Bytes> values, ValueSubmissions.Outcomes told) throws InterruptedException {
         budget.take(ValueGroup.roomOf(values));
         send(values, null, told);
+    }
+
+    /**
+     * Submits a small value of the library itself. It takes no room, and counts in no statistics.
+     *
+     * @param outcome is told the outcome once, on the loop's thread or this one; it must neither wait nor throw
+     */
+    public void submitAside(byte[] value, Consumer<ValueOutcome> outcome) {
+        ValueGroup group = new ValueGroup().add(value, null, outcome);
+        submissions.submit(group.values(), group.keys(), group::tell);
+    }
+
+    /** Returns after how many nanoseconds a value without an outcome counts as unknown. */
+    public long deadlineNanos() {
+        return deadlineNanos;
     }
 
     /** Waits until there is room for a value, and takes it for a value of a {@link ValueGroup}. */

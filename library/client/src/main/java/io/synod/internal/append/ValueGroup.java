@@ -22,7 +22,7 @@ public final class ValueGroup {
     private long room;
 
     /** Returns the room that a value of so many bytes takes while it is under way. */
-    static long roomOf(int bytes) {
+    public static long roomOf(int bytes) {
         return (long) bytes + OVERHEAD_BYTES;
     }
 

@@ -31,6 +31,6 @@ public record Attachment(Supplier<ClientSettings> settings, Function<Role, Clien
             Duration deadline = cluster.time("paxos.client.deadline");
             ClientSettings settings = cluster.clientSettings();
             return deadline == null ? settings : settings.withDeadlineNanos(deadline.toNanos());
-        }, role -> ClientNode.of(cluster, role), Learners.of(cluster), () -> {});
+        }, role -> ClientNode.of(cluster, role), Learners.of(cluster, cluster.calls(null)), () -> {});
     }
 }

@@ -27,6 +27,7 @@ public record HttpLearner(ServiceCalls calls, PeerAddress address) implements Le
     private static final Duration STATE_MAX = Duration.ofSeconds(10);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
     private static final Pattern INSTANCE = Pattern.compile("\"instance\"\\s*:\\s*(\\d{1,18})");
+    private static final Pattern DETAIL = Pattern.compile("\"detail\"\\s*:\\s*\"([^\"]*)\"");
     private static final Pattern FIRST = Pattern.compile("\"firstInstance\"\\s*:\\s*(\\d{1,18})");
 
     @Override
@@ -79,7 +80,7 @@ public record HttpLearner(ServiceCalls calls, PeerAddress address) implements Le
             case HttpURLConnection.HTTP_NOT_FOUND -> new Newest.None();
             case HttpURLConnection.HTTP_CONFLICT -> new Newest.KeepsNothing();
             case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN -> throw new Failure(
-                    address + " lets only operators have checkpoints, and the token of the cluster file is none's");
+                    address + " refuses the token of the cluster file (synod.token-file), or needs one, to give snapshots");
             default -> throw answers(answer.statusCode());
         };
     }
@@ -108,9 +109,11 @@ public record HttpLearner(ServiceCalls calls, PeerAddress address) implements Le
     @Override
     public void storeSnapshot(String name, long instance, byte[] state) throws IOException, InterruptedException {
         HttpRequest request = request(name, "" + instance).PUT(HttpRequest.BodyPublishers.ofByteArray(state)).build();
-        int status = calls.client().send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+        HttpResponse<String> answer = calls.client().send(request, HttpResponse.BodyHandlers.ofString());
+        int status = answer.statusCode();
         if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {
-            throw answers(status);
+            Matcher detail = DETAIL.matcher(answer.body());
+            throw detail.find() ? new IOException("it answers " + status + ": " + detail.group(1)) : answers(status);
         }
     }
 

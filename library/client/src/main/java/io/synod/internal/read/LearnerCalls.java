@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface LearnerCalls {
 
-    /** The frames of {@code synod.binary.v1} that a learner sends. One thread takes them, and any may close them. */
+    /** The frames of a binary subprotocol that a learner sends. One thread takes them, and any may close them. */
     interface Subscription extends AutoCloseable {
 
         /**

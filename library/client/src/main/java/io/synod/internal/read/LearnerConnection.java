@@ -7,6 +7,7 @@ import java.net.URI;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletionException;
@@ -24,7 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscription {
 
-    private static final String PROTOCOL = "synod.binary.v1";
+    private static final String PROTOCOL = "synod.binary.v2";
+
+    /** Learners that know no time speak only this subprotocol. */
+    private static final String FORMER_PROTOCOL = "synod.binary.v1";
+
     private static final int FRAMES_AHEAD = 8;
     private static final int SPARE_BYTES_MAX = 1 << 20;
     private static final ByteBuffer NONE = ByteBuffer.allocate(0);
@@ -55,7 +60,7 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
             throws IOException, InterruptedException {
         LearnerConnection connection = new LearnerConnection();
         WebSocket.Builder builder =
-                calls.client().newWebSocketBuilder().subprotocols(PROTOCOL).connectTimeout(OPEN_MAX);
+                calls.client().newWebSocketBuilder().subprotocols(PROTOCOL, FORMER_PROTOCOL).connectTimeout(OPEN_MAX);
         String authorization = calls.authorization();
         if (authorization != null) {
             builder.header("Authorization", authorization);
@@ -75,7 +80,11 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
     private static Disconnection refusal(PeerAddress learner, @Nullable Throwable cause) {
         if (cause instanceof WebSocketHandshakeException handshake && handshake.getResponse() != null) {
             int status = handshake.getResponse().statusCode();
-            String body = handshake.getResponse().body() instanceof String text ? text : "";
+            String body = switch (handshake.getResponse().body()) {
+                case String text -> text;
+                case byte[] bytes -> new String(bytes, StandardCharsets.UTF_8);
+                case null, default -> "";
+            };
             return new Disconnection(status, learner + " answers " + status + (body.isBlank() ? "" : ": " + body));
         }
         return new Disconnection(Disconnection.BROKEN, learner + " cannot be reached: " + cause);

@@ -4,6 +4,7 @@ import io.synod.learner.Decided;
 import io.synod.learner.LogState;
 import io.synod.learner.Run;
 import io.synod.protocol.LogId;
+import io.synod.protocol.entry.LogEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,8 @@ final class LocalDelivery {
         }
         // The checksum serves the rolling hash, which only learners compare.
         List<Run> runs = known.apply(decided.instance(), 0, decided.batch());
-        LocalReader.Part part = new LocalReader.Part(decided.instance(), runs, bytes(decided));
+        LocalReader.Part part =
+                new LocalReader.Part(decided.instance(), runs, LogEntry.Timestamp.of(decided.batch()), bytes(decided));
         readers.removeIf(reader -> {
             boolean keepsUp = reader.add(part);
             if (!keepsUp) {

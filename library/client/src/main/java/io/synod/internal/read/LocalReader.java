@@ -23,9 +23,10 @@ final class LocalReader implements SideTask {
     /**
      * The values that one instance delivers.
      *
+     * @param millis the log's time, or 0
      * @param bytes how much memory the part counts
      */
-    record Part(long instance, List<Run> runs, int bytes) {
+    record Part(long instance, List<Run> runs, long millis, int bytes) {
 
         /** Returns whether the local log ends here. The reader continues at a learner then. */
         boolean isEnd() {
@@ -33,7 +34,7 @@ final class LocalReader implements SideTask {
         }
     }
 
-    private static final Part END = new Part(0, List.of(), 0);
+    private static final Part END = new Part(0, List.of(), 0, 0);
 
     private final ConcurrentLinkedQueue<Part> parts = new ConcurrentLinkedQueue<>();
     private final Consumer<SideTask> starter;

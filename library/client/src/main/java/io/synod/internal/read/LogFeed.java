@@ -23,6 +23,7 @@ public final class LogFeed implements AutoCloseable {
     private static final int GONE = 4_410;
     private static final int HTTP_OTHER_LOG = 409;
     private static final byte VALUES = 1;
+    private static final byte TIMED_VALUES = 2;
     private static final long RETRY_MILLIS_MIN = 10;
     private static final long RETRY_MILLIS_MAX = 1_000;
     private static final int INSTANCES_A_READ = 256;
@@ -42,6 +43,9 @@ public final class LogFeed implements AutoCloseable {
 
         /** Says that the next values were submitted in this session, and are numbered there from {@code firstNumber} on. */
         default void origin(SessionId session, long firstNumber) {}
+
+        /** Gives the log's time of the next values, in milliseconds since 1970; 0 if they have none. */
+        default void time(long millis) {}
 
         /** Says that a learner gives nothing more, before the feed tries the next learner. What this method throws ends the read. */
         default void disconnected(Disconnection why) {}
@@ -144,7 +148,7 @@ public final class LogFeed implements AutoCloseable {
         }
         Object next = open.take(nanos);
         if (next instanceof ByteBuffer frame) {
-            if (frame.get(frame.position()) == VALUES) {
+            if (hasValues(frame.get(frame.position()))) {
                 lacking.clear();
             }
             retryMillis = RETRY_MILLIS_MIN;
@@ -215,6 +219,7 @@ public final class LogFeed implements AutoCloseable {
     }
 
     private void give(LocalReader.Part part, Consumer consumer) {
+        consumer.time(part.millis());
         int next = 0;
         for (Run run : part.runs()) {
             ByteBuffer values = ByteBuffer.wrap(run.body().toByteArray());
@@ -292,8 +297,13 @@ public final class LogFeed implements AutoCloseable {
         learner++;
     }
 
+    private static boolean hasValues(byte kind) {
+        return kind == VALUES || kind == TIMED_VALUES;
+    }
+
     private boolean give(ByteBuffer frame, Consumer consumer) {
-        if (frame.get() != VALUES) {
+        byte kind = frame.get();
+        if (!hasValues(kind)) {
             return false;
         }
         // The learner has accepted the position. Its log may have another id, if that log continues the former one.
@@ -305,6 +315,7 @@ public final class LogFeed implements AutoCloseable {
             long sessionInstance = frame.getLong();
             int sessionOrdinal = frame.getInt();
             long number = frame.getLong();
+            long millis = kind == TIMED_VALUES ? frame.getLong() : 0;
             int count = frame.getInt();
             // A mark of progress names only an instance. Values of that instance that were to be skipped stay skipped.
             index = count == 0 ? Math.max(runIndex, skippedOf(runInstance)) : runIndex;
@@ -313,6 +324,7 @@ public final class LogFeed implements AutoCloseable {
                 consumer.complete(instance);
             } else {
                 consumer.origin(new SessionId(sessionInstance, sessionOrdinal), number);
+                consumer.time(millis);
             }
             isCurrent = count == 0;
             for (int i = 0; i < count; i++) {

@@ -4,110 +4,90 @@ import io.synod.internal.Failure;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LocalLog;
 import io.synod.internal.read.LogFeed;
-import io.synod.internal.state.StateReader;
-import io.synod.internal.state.StateWriter;
+import io.synod.protocol.LogId;
+import io.synod.protocol.entry.ObjectLayout;
 import io.synod.runtime.Threads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.Predicate;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings one copy up to date on a thread of its own. It restores the newest snapshot and runs the commands of the log after it. Now and then it
- * gives learners a new snapshot. While the thread waits at the end of the log, the client's loop may run commands in its place.
+ * Brings one copy up to date on a thread of its own. It restores the newest snapshot and applies the log after it, and does so again
+ * if the copy is found to differ. While the thread waits at the end of the log, the client's loop may apply entries in its place.
  */
 final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
 
-    private static final System.Logger log = System.getLogger(CopyLoop.class.getName());
-
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long START_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
+    private static final long RETRY_MILLIS = 200;
 
-    private final String name;
-    private final ObjectCopy<?> copy;
-    private final MachineEntry entries;
+    /** A copy that cannot load its state says so after this time, and goes on trying. */
+    private static final long START_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** A copy that differs waits so long for a snapshot of the others. Then it runs the log again from an earlier state. */
+    private static final long SNAPSHOT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final CopyParts parts;
+    private final CopyEntries entries;
     private final Learners learners;
     private final LocalLog local;
     private final SnapshotStore snapshots;
-    private final long caller;
-    private final ConcurrentHashMap<Long, Call> calls;
-    private final CopyProgress progress = new CopyProgress();
-    private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
     private final SnapshotSchedule schedule;
+    private final CopyProgress progress;
     private final Thread thread;
 
     private volatile @Nullable LogFeed feed;
-    private volatile @Nullable RuntimeException failure;
     private volatile long restored;
-    private volatile boolean closed;
+    private long millis;
 
     /**
      * Makes a loop that is not started.
      *
      * @param local the log that is read once the copy has caught up
-     * @param caller the number that this process's calls have in the log
-     * @param calls the calls that wait for their result, by their numbers
      */
-    CopyLoop(String name, ObjectCopy<?> copy, Learners learners, LocalLog local, long caller,
-            ConcurrentHashMap<Long, Call> calls) {
-        this.name = name;
-        this.copy = copy;
-        this.entries = new MachineEntry(name);
+    CopyLoop(CopyParts parts, CopyEntries entries, Learners learners, LocalLog local, SnapshotStore snapshots,
+            SnapshotSchedule schedule) {
+        this.parts = parts;
+        this.entries = entries;
         this.learners = learners;
         this.local = local;
-        this.snapshots = new SnapshotStore(learners, name);
-        this.schedule = new SnapshotSchedule(name, snapshots, System::nanoTime);
-        this.caller = caller;
-        this.calls = calls;
-        this.thread = Thread.ofPlatform().name("synod-" + name).daemon().unstarted(this::run);
+        this.snapshots = snapshots;
+        this.schedule = schedule;
+        this.progress = parts.progress();
+        this.thread = Thread.ofPlatform().name("synod-" + parts.name()).daemon().unstarted(this::run);
     }
 
     void start() {
         thread.start();
     }
 
-    CopyProgress progress() {
-        return progress;
-    }
-
-    /** Returns the lock of the copy. Queries hold its read lock, and commands hold its write lock. */
-    ReentrantReadWriteLock lock() {
-        return lock;
-    }
-
     /** Returns whether the calling thread brings the copy up to date now. */
     boolean isThisThread() {
-        return Thread.currentThread() == thread || lock.isWriteLockedByCurrentThread();
+        return Thread.currentThread() == thread || parts.lock().isWriteLockedByCurrentThread();
     }
 
-    /** Returns why this copy has stopped, in one line; null while it runs. */
-    @Nullable
-    String whyStopped() {
-        RuntimeException why = failure;
-        return why == null ? null : "this copy of '" + name + "' has stopped: " + why.getMessage();
-    }
-
-    boolean isClosed() {
-        return closed;
-    }
-
-    /** Throws why this copy has stopped, if it has. */
-    void requireRunning() {
-        String why = whyStopped();
-        if (why != null) {
-            throw new Failure(why, failure);
+    /** Ends the present read, after the entries were told that the state is wrong. */
+    void reload() {
+        LogFeed open = feed;
+        if (open != null) {
+            open.close();
         }
+        LockSupport.unpark(thread);
     }
 
     private void run() {
+        CopyStatus status = parts.status();
         try {
-            while (!closed) {
+            while (!status.isClosed()) {
                 try (LogFeed open = begin()) {
                     feed = open;
-                    while (!closed && !(open.isLacking() && hasNewerSnapshot())) {
+                    entries.endLoading();
+                    while (!status.isClosed() && entries.wrongAt() == 0 && !(open.isLacking() && hasNewerSnapshot())) {
                         open.read(WAIT_NANOS, this);
                     }
                 } catch (Failure.LogGone e) {
@@ -119,7 +99,7 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
             }
             stop(new Failure("it was closed"));
         } catch (InterruptedException e) {
-            stop(new Failure(closed ? "it was closed" : "it was interrupted"));
+            stop(new Failure(status.isClosed() ? "it was closed" : "it was interrupted"));
         } catch (RuntimeException e) {
             stop(e);
         } catch (Error e) {
@@ -129,21 +109,20 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
     }
 
     private boolean hasNewerSnapshot() throws InterruptedException {
-        SnapshotStore.Newest newest = snapshots.askNewest();
+        SnapshotStore.Newest newest = snapshots.askNewestOfAnyFormat();
         return newest != null && newest.instance() > progress.applied();
     }
 
     private void stop(RuntimeException why) {
-        failure = why;
-        if (!closed) {
-            log.log(System.Logger.Level.ERROR,
-                    () -> "This copy of '" + name + "' has stopped, and answers no call: " + why.getMessage());
-        }
-        progress.fail(new Failure("this copy of '" + name + "' has stopped: " + why.getMessage(), why));
-        failCalls(new Failure.OutcomeUnknown(
-                "the copy of '" + name + "' here stopped before it saw the command's outcome: "
-                        + why.getMessage()),
-                call -> true);
+        parts.status().stop(why);
+        Failure stopped = new Failure(String.valueOf(parts.status().whyStopped()), why);
+        progress.fail(stopped);
+        parts.gate().end(stopped);
+        Failure.OutcomeUnknown unknown = new Failure.OutcomeUnknown(
+                "the copy of '" + parts.name() + "' here stopped before it saw the command's outcome: "
+                        + why.getMessage());
+        parts.failCalls(unknown, call -> true);
+        parts.agreement().abandon(unknown);
     }
 
     /** Returns the failure of a call whose command ran at other copies, but came to this copy within a snapshot. */
@@ -156,60 +135,103 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
         return restored;
     }
 
-    private void failCalls(Failure.OutcomeUnknown why, Predicate<Call> which) {
-        calls.forEach((number, call) -> {
-            if (which.test(call) && calls.remove(number, call)) {
-                call.completeExceptionally(why);
-            }
-        });
-    }
-
     /** Takes the newest snapshot, and begins to read after it. */
     private LogFeed begin() throws InterruptedException {
-        long deadline = System.nanoTime() + START_NANOS_MAX;
+        long since = System.nanoTime();
         while (true) {
             try {
-                SnapshotStore.Snapshot newest = snapshots.newest();
-                if (feed != null && (newest == null || newest.instance() <= progress.applied())) {
-                    // Commands have run here, and after an older snapshot they would run again.
-                    throw new IOException("the learner that has the newest snapshot does not answer");
-                }
-                if (newest == null) {
-                    schedule.requireFirst();
-                    // "earliest" would skip commands at a learner that has dropped the beginning of the log.
-                    return LogFeed.at(learners, local, "1");
-                }
-                restore(newest);
-                restored = newest.instance();
-                failCalls(missed(), call -> call.isWithin(newest.instance()));
-                schedule.restored(newest.instance());
-                progress.reach(newest.log(), newest.instance());
-                return LogFeed.at(learners, local, newest.log(), newest.instance() + 1, 0);
+                awaitSnapshotOfOthers(since);
+                LogFeed open = load(snapshots.newest());
+                parts.status().clear(CopyStatus.Concern.START);
+                awaitThePresent();
+                return open;
             } catch (IOException e) {
-                if (closed || System.nanoTime() > deadline) {
-                    throw new Failure(String.valueOf(e.getMessage()), e);
+                if (System.nanoTime() - since > START_NANOS && !parts.status().has(CopyStatus.Concern.START)) {
+                    parts.status().warn(CopyStatus.Concern.START,
+                            "cannot load its state yet, and goes on trying: " + e.getMessage());
                 }
-                TimeUnit.MILLISECONDS.sleep(200);
+                TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
             }
         }
     }
 
-    private void restore(SnapshotStore.Snapshot snapshot) {
-        if (snapshot.isOfNewObject()) {
-            if (feed != null) {
-                throw new Failure("it was declared new at instance " + snapshot.instance());
+    private void awaitSnapshotOfOthers(long sinceNanos) throws InterruptedException {
+        while (entries.wrongAt() != 0 && System.nanoTime() - sinceNanos < SNAPSHOT_NANOS) {
+            SnapshotStore.Newest newest = snapshots.askNewest();
+            if (newest == null || newest.instance() >= entries.wrongAt()) {
+                return;
             }
-            return;
+            TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
         }
-        lock.writeLock().lock();
+    }
+
+    /** Without a quorum the present is not known for long, and the copy is loaded for local queries meanwhile. */
+    private void awaitThePresent() throws InterruptedException {
         try {
-            copy.restore(snapshot.state(), null);
-        } catch (IllegalArgumentException e) {
-            throw new Failure(
-                    "the snapshot at instance " + snapshot.instance() + " does not fit: " + e.getMessage(), e);
-        } finally {
-            lock.writeLock().unlock();
+            entries.present().get(WAIT_NANOS, TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException ignored) {
+            // All that is read until the present is known counts as replayed.
         }
+    }
+
+    private LogFeed load(SnapshotStore.Found found) throws IOException {
+        SnapshotStore.Snapshot newest = found.snapshot();
+        boolean hasRun = feed != null;
+        boolean isWrong = entries.wrongAt() != 0;
+        if (hasRun && !isWrong && (newest == null || newest.instance() <= progress.applied())) {
+            // Commands have run here, and after an older snapshot they would run again.
+            throw new IOException("the learner that has the newest snapshot does not answer");
+        }
+        entries.beginLoading(newest == null ? LogId.UNKNOWN : newest.log(), found.skips());
+        if (hasRun) {
+            parts.listeners().missed(isWrong ? "it differed from the other copies"
+                    : "it was too far behind, and went on from a snapshot");
+        }
+        progress.rewind();
+        if (newest == null) {
+            if (hasRun) {
+                parts.write(entries.machine()::reset);
+            }
+            // "earliest" would skip commands at a learner that has dropped the beginning of the log.
+            return LogFeed.at(learners, local, "1");
+        }
+        restore(newest, hasRun);
+        restored = newest.instance();
+        parts.failCalls(missed(), call -> call.isWithin(newest.instance()));
+        progress.reach(newest.log(), newest.instance());
+        return LogFeed.at(learners, local, newest.log(), newest.instance() + 1, 0);
+    }
+
+    private void restore(SnapshotStore.Snapshot snapshot, boolean hasRun) {
+        ObjectMachine<?> machine = entries.machine();
+        schedule.restored(snapshot.instance());
+        List<ObjectLayout.Value> later = List.of();
+        try {
+            ObjectLayout.Contents contents = snapshot.isOfFormerFormat() ? null : ObjectLayout.read(snapshot.bytes());
+            boolean isEmpty = contents == null ? snapshot.isOfNewObject() : contents.snapshot().length == 0;
+            if (isEmpty && hasRun && snapshot.instance() > restored) {
+                throw new Failure("it was " + (contents == null ? "declared new" : "deleted") + " at instance "
+                        + snapshot.instance());
+            }
+            if (contents == null) {
+                parts.write(isEmpty ? machine::reset : () -> machine.restoreFormer(snapshot.bytes(), null));
+            } else {
+                parts.write(isEmpty ? machine::delete : () -> machine.restore(contents.snapshot(), null));
+                later = contents.later();
+            }
+        } catch (IllegalArgumentException e) {
+            throw new Failure("the snapshot at instance " + snapshot.instance() + " does not fit: " + e.getMessage(),
+                    e);
+        }
+        for (ObjectLayout.Value value : later) {
+            entries.apply(snapshot.log(), value.instance(), value.index(), value.millis(),
+                    ByteBuffer.wrap(value.bytes().toByteArray()));
+        }
+    }
+
+    @Override
+    public void time(long ofValues) {
+        millis = ofValues;
     }
 
     @Override
@@ -218,53 +240,30 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
             complete(instance);
         }
         schedule.read(value.remaining());
-        StateReader command = entries.read(value);
-        if (command == null) {
-            return;
-        }
-        boolean own = command.readLong() == caller;
-        long number = command.readLong();
-        CallResult outcome;
-        lock.writeLock().lock();
-        try {
-            outcome = copy.apply(command);
-        } catch (IllegalArgumentException e) {
-            throw new Failure("the command at " + instance + ":" + index + " cannot be read: " + e.getMessage(),
-                    e);
-        } finally {
-            lock.writeLock().unlock();
-        }
-        Call call = own ? calls.remove(number) : null;
-        if (call != null) {
-            call.complete(outcome);
-        }
+        entries.apply(Objects.requireNonNull(feed).log(), instance, index, millis, value);
     }
 
     @Override
     public void complete(long next) {
         long last = next - 1;
-        LogFeed open = feed;
-        if (open == null) {
-            return;
-        }
+        LogId log = Objects.requireNonNull(feed).log();
         boolean isNew = last > progress.applied();
-        progress.reach(open.log(), last);
+        progress.reach(log, last);
         if (isNew) {
-            schedule.complete(open.log(), last, () -> copy.save(new StateWriter()));
+            entries.end(log, last);
+            if (entries.isCurrent()) {
+                schedule.complete(last);
+            }
         }
     }
 
     @Override
     public void close() {
-        closed = true;
-        LogFeed open = feed;
-        if (open != null) {
-            open.close();
-        }
+        parts.status().close();
+        reload();
         thread.interrupt();
         if (!isThisThread()) {
             Threads.awaitEnd(thread);
-            schedule.close();
         }
     }
 }

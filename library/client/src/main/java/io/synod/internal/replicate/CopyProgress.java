@@ -59,9 +59,19 @@ final class CopyProgress {
         return reached;
     }
 
+    /** Says that the copy loads another state, which may be an earlier one. */
+    void rewind() {
+        applied = 0;
+    }
+
     /** Says that the copy has stopped, and fails all who wait for it. */
     synchronized void fail(RuntimeException why) {
         failure = why;
+        failWaiting(why);
+    }
+
+    /** Fails those who wait for the copy now. */
+    synchronized void failWaiting(RuntimeException why) {
         waiting.forEach(one -> one.reached().completeExceptionally(why));
         waiting.clear();
     }

@@ -2,61 +2,131 @@ package io.synod.internal.replicate;
 
 import io.synod.internal.state.StateReader;
 import io.synod.internal.state.StateWriter;
+import io.synod.protocol.entry.ObjectLayout;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and reads the value that holds a command in the log: a mark, the object's name, the caller, and the command. Reading passes over other
- * values, and over the commands of other objects.
+ * Writes and reads the values of one object in the log. Each has a mark, the object's name, the sender, a number, and a command or a
+ * notice. Reading passes over other values, and over those of other objects.
  */
-public final class MachineEntry {
+final class MachineEntry {
 
-    /** The mark was drawn at random, so that no value of an application begins with it. Its last byte is the version of what follows. */
-    private static final byte[] MARK = {(byte) 0xB3, 0x1E, (byte) 0x97, 0x5C, 0x08, (byte) 0xE4, 0x62, 1};
+    /** A notice has this number. The numbers of a sender's commands begin at 0. */
+    static final long NOTICE = -1;
+
+    private static final int DEFINE = 1;
+    private static final int PROPOSAL = 2;
+    private static final int OBJECTION = 3;
+    private static final int ACTIVATION = 4;
+    private static final int TICK = 5;
+    private static final int DELETION = 6;
+    private static final int CHECK = 7;
+    private static final int REPORT = 8;
+    private static final int SNAPSHOT_REQUEST = 9;
+    private static final int FAREWELL = 10;
 
     private final byte[] head;
+    private final byte[] quietHead;
 
+    /** @throws IllegalArgumentException if the name is empty or too long */
     MachineEntry(String name) {
-        byte[] text = name.getBytes(StandardCharsets.UTF_8);
-        if (text.length == 0 || text.length > 100) {
-            throw new IllegalArgumentException("the name '" + name + "' must have 1 to 100 bytes");
-        }
-        head = Arrays.copyOf(MARK, MARK.length + 1 + text.length);
-        head[MARK.length] = (byte) text.length;
-        System.arraycopy(text, 0, head, MARK.length + 1, text.length);
-    }
-
-    /** Returns whether a value is the command of any replicated object. */
-    public static boolean isCommand(ByteBuffer value) {
-        return startsWith(value, MARK);
+        head = ObjectLayout.head(name, false);
+        quietHead = ObjectLayout.head(name, true);
     }
 
     private static boolean startsWith(ByteBuffer value, byte[] start) {
-        boolean same = value.remaining() >= start.length;
-        for (int i = 0; same && i < start.length; i++) {
-            same = value.get(value.position() + i) == start[i];
-        }
-        return same;
+        int from = value.arrayOffset() + value.position();
+        return value.remaining() >= start.length
+                && Arrays.equals(value.array(), from, from + start.length, start, 0, start.length);
     }
 
     byte[] write(long caller, long number, byte[] command) {
+        return ByteBuffer.allocate(head.length + 2 * Long.BYTES + command.length).put(head).putLong(caller)
+                .putLong(number).put(command).array();
+    }
+
+    byte[] write(long caller, Notice notice) {
         StateWriter out = new StateWriter();
-        out.writeRaw(head);
+        out.writeRaw(notice.isQuiet() ? quietHead : head);
         out.writeLong(caller);
-        out.writeLong(number);
-        out.writeRaw(command);
+        out.writeLong(NOTICE);
+        out.writeText(ObjectMachine.RESERVED);
+        switch (notice) {
+            case Notice.Define(Schema schema) -> schema.write(begin(DEFINE, out));
+            case Notice.Proposal(Schema schema) -> schema.write(begin(PROPOSAL, out));
+            case Notice.Objection(long proposer) -> begin(OBJECTION, out).writeLong(proposer);
+            case Notice.Activation(int generation, Schema schema) -> {
+                begin(ACTIVATION, out).writeNumber(generation);
+                schema.write(out);
+            }
+            case Notice.Tick unused -> begin(TICK, out);
+            case Notice.Deletion unused -> begin(DELETION, out);
+            case Notice.Check check ->
+                    begin(CHECK, out).writeByte((check.withState() ? 1 : 0) | (check.storesSnapshot() ? 2 : 0));
+            case Notice.Report report -> {
+                begin(REPORT, out).writeNumber(report.instance());
+                out.writeNumber(report.throwCount());
+                Long hash = report.hash();
+                if (hash != null) {
+                    out.writeLong(hash);
+                }
+            }
+            case Notice.SnapshotRequest unused -> begin(SNAPSHOT_REQUEST, out);
+            case Notice.Farewell unused -> begin(FAREWELL, out);
+        }
         return out.toByteArray();
     }
 
-    /** Returns a reader of what follows the name; null if the value is no command of this object. */
+    private static StateWriter begin(int kind, StateWriter out) {
+        out.writeNumber(kind);
+        return out;
+    }
+
+    /** Returns a reader of what follows the name; null if the value is not of this object. */
     @Nullable
     StateReader read(ByteBuffer value) {
-        if (!startsWith(value, head)) {
+        if (!startsWith(value, head) && !startsWith(value, quietHead)) {
             return null;
         }
         return new StateReader(value.array(), value.arrayOffset() + value.position() + head.length,
                 value.remaining() - head.length);
+    }
+
+    /**
+     * Reads the notice that follows the number.
+     *
+     * @return null for a quiet notice of a later library
+     * @throws IllegalArgumentException if the notice is damaged, or must not be passed over
+     */
+    @Nullable
+    Notice readNotice(ByteBuffer value, StateReader in) {
+        in.readText();
+        return switch ((int) in.readNumber()) {
+            case DEFINE -> new Notice.Define(Schema.read(in));
+            case PROPOSAL -> new Notice.Proposal(Schema.read(in));
+            case OBJECTION -> new Notice.Objection(in.readLong());
+            case ACTIVATION -> new Notice.Activation((int) in.readNumber(), Schema.read(in));
+            case TICK -> new Notice.Tick();
+            case DELETION -> new Notice.Deletion();
+            case CHECK -> {
+                int flags = in.readByte();
+                yield new Notice.Check((flags & 1) != 0, (flags & 2) != 0);
+            }
+            case REPORT -> {
+                long instance = in.readNumber();
+                long throwCount = in.readNumber();
+                yield new Notice.Report(instance, in.isAtEnd() ? null : in.readLong(), throwCount);
+            }
+            case SNAPSHOT_REQUEST -> new Notice.SnapshotRequest();
+            case FAREWELL -> new Notice.Farewell();
+            default -> {
+                if (!startsWith(value, quietHead)) {
+                    throw new IllegalArgumentException("it is of a later version of this library");
+                }
+                yield null;
+            }
+        };
     }
 }

@@ -1,13 +1,16 @@
 package io.synod.internal.replicate;
 
+import io.synod.internal.Failure;
+import io.synod.internal.state.Detachment;
+import io.synod.internal.state.Evolution;
+import io.synod.internal.state.NotStoredException;
 import io.synod.internal.state.ObjectState;
 import io.synod.internal.state.StateReader;
 import io.synod.internal.state.StateWriter;
+import io.synod.internal.state.StoredType;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.InvocationHandler;
@@ -17,50 +20,105 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One copy of a replicated object, without a cluster. It runs commands that come as bytes, and it writes and restores snapshots. Only
- * {@link #encode} is thread-safe, and {@link #query} may run beside other queries.
+ * The application's object, with all that reflection does to it: it records and runs calls, and reads and writes them and the state in
+ * any version that fits. What changes the object is not thread-safe; everything else is.
  */
 public final class ObjectCopy<T> {
 
-    /** Writes and restores the snapshots of an object that does so itself. */
-    public interface OwnSnapshots {
-
-        void save(OutputStream out) throws IOException;
-
-        void restore(InputStream in) throws IOException;
-    }
-
     private final Class<T> type;
     private final T object;
+    private final ObjectDeclaration declared;
     private final Map<Method, Operation> operations = new HashMap<>();
-    private final Map<String, Operation> byName = new HashMap<>();
-    private final @Nullable OwnSnapshots own;
+    private final Map<String, Operation> byName = new TreeMap<>();
     private final @Nullable ObjectState state;
+    private final BoundVersion own;
+    private final Detachment detachment;
 
-    /**
-     * Makes a copy.
-     *
-     * @param declared the commands and queries of the interface
-     * @param own null if a snapshot holds the fields of the object
-     * @throws IllegalArgumentException if two commands have one name, or a field cannot be stored
-     */
-    public ObjectCopy(Class<T> type, T object, List<Operation> declared, @Nullable OwnSnapshots own) {
+    /** What an object that writes its own snapshots wrote when it was new. */
+    private byte @Nullable [] initialState;
+
+    /** @throws IllegalArgumentException if two commands have one name, or a field cannot be stored */
+    public ObjectCopy(Class<T> type, T object, ObjectDeclaration declared) {
         this.type = type;
         this.object = object;
-        for (Operation operation : declared) {
+        this.declared = declared;
+        for (Operation operation : declared.operations()) {
             operations.put(operation.method(), operation);
+            if (operation.name().equals(ObjectMachine.RESERVED)) {
+                throw new IllegalArgumentException("no command may be named " + ObjectMachine.RESERVED);
+            }
             if (byName.put(operation.name(), operation) != null) {
                 throw new IllegalArgumentException(type.getSimpleName() + " has two commands named " + operation.name()
                         + "; @Command(\"...\") gives one another name");
             }
         }
-        this.own = own;
-        this.state = own == null ? new ObjectState(object) : null;
+        this.state = declared.snapshots() == null ? new ObjectState(object, declared.types()) : null;
+        this.detachment = new Detachment(declared.types());
+        Schema schema = new Schema(declared.version(), state == null ? null : state.own().stored(),
+                byName.values().stream().filter(Operation::isCommand).map(Operation::stored).toList());
+        this.own = new BoundVersion(schema, new HashMap<>(byName), state == null ? null : state.own(), List.of(),
+                List.of());
+    }
+
+    Class<T> type() {
+        return type;
+    }
+
+    /** Returns the schema of this process's code. */
+    public Schema schema() {
+        return own.schema();
+    }
+
+    BoundVersion own() {
+        return own;
+    }
+
+    boolean activatesItself() {
+        return declared.activatesItself();
+    }
+
+    /** Returns whether snapshots hold the object's fields, and not what the object writes itself. */
+    public boolean storesFields() {
+        return state != null;
+    }
+
+    Detachment detachment() {
+        return detachment;
+    }
+
+    /**
+     * Matches this process's code with a version.
+     *
+     * @throws IllegalArgumentException if something has changed its type
+     */
+    BoundVersion bind(Schema schema) {
+        if ((schema.fields() == null) != (state == null)) {
+            throw new IllegalArgumentException(state == null
+                    ? "the object's snapshots hold its fields, and this process's class implements Snapshots"
+                    : "the object writes its own snapshots, and this process's class does not implement Snapshots");
+        }
+        Evolution evolution = new Evolution();
+        Map<String, Operation> commands = new HashMap<>();
+        for (Schema.Command stored : schema.commands()) {
+            Operation operation = byName.get(stored.name());
+            if (operation == null) {
+                evolution.removed("the command " + stored.name());
+            } else {
+                commands.put(stored.name(), operation.bind(stored, evolution));
+            }
+        }
+        schema().commands().stream().filter(command -> !commands.containsKey(command.name()))
+                .forEach(command -> evolution.added("the command " + command.name()));
+        StoredType fields = schema.fields();
+        ObjectState.Fields bound = state == null || fields == null ? null : state.bind(fields, evolution);
+        return new BoundVersion(schema, commands, bound, evolution.additions(), evolution.removals());
     }
 
     private boolean has(Method method) {
@@ -110,65 +168,99 @@ public final class ObjectCopy<T> {
                 .asFixedArity().bindTo(self).invokeWithArguments(arguments);
     }
 
-    /**
-     * Returns the calls that code makes on the object that it is given, each as bytes. None is run: each returns zero, false or null.
-     *
-     * @throws IllegalArgumentException if an argument cannot be stored
-     */
-    public List<byte[]> record(Consumer<? super T> code) {
-        List<byte[]> calls = new ArrayList<>();
+    /** Returns the calls that code makes on the object that it is given. None is run: each returns zero, false or null. */
+    public List<Invocation> record(Consumer<? super T> code) {
+        List<Invocation> calls = new ArrayList<>();
         code.accept(proxy((method, arguments) -> {
-            calls.add(encode(method, arguments));
+            calls.add(new Invocation(operation(method), arguments));
             return Defaults.of(method.getReturnType());
         }));
         return calls;
     }
 
     /**
-     * Returns a call as bytes. The log keeps these bytes of a command.
+     * Returns the one command that code calls.
      *
-     * @throws IllegalArgumentException if an argument cannot be stored
+     * @param taker what takes the command, for the message
+     * @throws IllegalArgumentException if the code calls anything else
      */
-    public byte[] encode(Method method, @Nullable Object... arguments) {
-        Operation called = operation(method);
-        StateWriter out = new StateWriter();
-        out.writeText(called.name());
-        out.writeNumber(called.signature());
-        called.writeArguments(arguments, out);
-        return out.toByteArray();
-    }
-
-    /** Returns whether a call is a command rather than a query. */
-    public boolean isCommand(byte[] call) {
-        return called(new StateReader(call)).isCommand();
-    }
-
-    /** Returns a call as one would write it, for messages. */
-    public String describe(byte[] call) {
-        StateReader in = new StateReader(call);
-        Operation called = called(in);
-        return called.describe(called.readArguments(in));
-    }
-
-    /** Returns the outcome of a call in bytes that are the same for equal outcomes. */
-    public byte[] canonical(byte[] call, CallResult outcome) {
-        return called(new StateReader(call)).canonical(outcome);
+    Invocation recordCommand(Consumer<? super T> code, String taker) {
+        List<Invocation> recorded = record(code);
+        if (recorded.size() != 1 || !recorded.getFirst().isCommand()) {
+            throw new IllegalArgumentException(taker + " takes one call of a command, not " + recorded);
+        }
+        return recorded.getFirst();
     }
 
     /**
-     * Runs a call.
+     * Returns a call as bytes, in the version of this process's code.
      *
-     * @throws IllegalStateException if this copy does not know the command, or cannot go on after it
+     * @throws IllegalArgumentException if an argument cannot be stored
      */
-    public CallResult apply(StateReader in) {
-        Operation called = called(in);
-        return called.run(object, called.readArguments(in));
+    public byte[] encode(Invocation call) {
+        return encode(own, call);
     }
 
-    private Operation called(StateReader in) {
-        String name = in.readText();
+    /**
+     * Returns a call as bytes, in a version.
+     *
+     * @throws Failure.NotActive if that version lacks the command, or something in its arguments
+     */
+    byte[] encode(BoundVersion version, Invocation call) {
+        String name = call.operation().name();
+        Operation called = version.commands().get(name);
+        if (called == null) {
+            throw notActive(version, "the command " + name);
+        }
+        StateWriter out = new StateWriter();
+        out.writeText(name);
+        out.writeNumber(called.signature());
+        try {
+            called.writeArguments(call.arguments(), out);
+        } catch (NotStoredException e) {
+            throw notActive(version, String.valueOf(e.getMessage()));
+        }
+        byte[] bytes = out.toByteArray();
+        if (!version.additions().isEmpty() && !arrivesWhole(version, bytes, call)) {
+            throw notActive(version, "all that the arguments of " + name + " hold (new are "
+                    + String.join(", ", version.additions()) + ")");
+        }
+        return bytes;
+    }
+
+    private boolean arrivesWhole(BoundVersion version, byte[] bytes, Invocation call) {
+        try {
+            Operation whole = Objects.requireNonNull(byName.get(call.operation().name()));
+            return whole.areEqual(call.arguments(), read(version, new StateReader(bytes)).arguments());
+        } catch (IllegalArgumentException e) {
+            // A record's constructor refuses a new component that is left out.
+            return false;
+        }
+    }
+
+    private static Failure notActive(BoundVersion version, String lacking) {
+        return new Failure.NotActive("this process's version of the object is not active yet, and the active version "
+                + version.schema().number()
+                + " does not have " + lacking + "; the command has not run");
+    }
+
+    /**
+     * Reads a call that is written in the version of this process's code.
+     *
+     * @throws IllegalStateException if the code does not know it
+     */
+    public Invocation decode(byte[] call) {
+        return read(own, new StateReader(call));
+    }
+
+    Invocation read(BoundVersion version, StateReader in) {
+        return read(version, in.readText(), in);
+    }
+
+    /** Reads what follows the name of a call. */
+    Invocation read(BoundVersion version, String name, StateReader in) {
         int signature = (int) in.readNumber();
-        Operation called = byName.get(name);
+        Operation called = version.commands().get(name);
         if (called == null) {
             throw new IllegalStateException("the log has the command '" + name + "', which " + type.getSimpleName()
                     + " does not have: this copy is older, or the method was renamed (@Command(\"" + name
@@ -178,45 +270,127 @@ public final class ObjectCopy<T> {
             throw new IllegalStateException("the log has the command '" + name
                     + "' with other parameters than this copy's " + called.signatureText());
         }
-        return called;
+        return new Invocation(called, called.readArguments(in));
     }
 
-    /** Runs a query without encoding its arguments. */
-    public CallResult query(Method method, @Nullable Object... arguments) {
-        return operation(method).run(object, arguments);
+    /** Returns the outcome of a call in bytes that are the same for equal outcomes. */
+    public byte[] canonical(Invocation call, CallResult outcome) {
+        return call.operation().canonical(outcome);
     }
 
-    /** Returns the whole state. */
-    public byte[] save(StateWriter out) {
-        if (own != null) {
-            try (ByteArrayOutputStream bytes = new ByteArrayOutputStream()) {
-                own.save(bytes);
-                return bytes.toByteArray();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+    CallResult run(Invocation call) {
+        return call.operation().run(object, call.arguments());
+    }
+
+    /** Returns a result that holds nothing of the state. */
+    CallResult detach(Operation operation, CallResult result) {
+        Exception failure = result.failure();
+        if (failure != null) {
+            detachment.detach(failure);
+            return result;
         }
+        try {
+            return new CallResult(operation.copyResult(result.value()), null);
+        } catch (IllegalArgumentException e) {
+            return new CallResult(null, new IllegalArgumentException(
+                    operation.method().getName() + " has run, but its result cannot be copied: " + e.getMessage(), e));
+        }
+    }
+
+    /** @throws IllegalStateException if the migration fails */
+    void migrate(int from, int to) {
+        ObjectDeclaration.Migration migration = declared.migration();
+        try {
+            if (migration != null && from < to) {
+                migration.migrate(from, to);
+            }
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            throw new IllegalStateException("the migration from version " + from + " to " + to + " failed: " + e, e);
+        }
+    }
+
+    /** Gives the object's own fields that a version lacks their initial values again. */
+    void resetAdditions(BoundVersion version) {
+        ObjectState.Fields fields = version.fields();
+        if (state != null && fields != null && !version.additions().isEmpty()) {
+            state.resetAdditions(fields);
+        }
+    }
+
+    /** Gives all that a version lacks, at any depth, its initial value. Copies differ in it, by when they started. */
+    void dropAdditions(BoundVersion version) {
         if (state != null) {
-            state.save(out);
+            restore(version, new StateReader(save(version, true)));
         }
-        return out.toByteArray();
     }
 
-    /**
-     * Takes over a state.
-     *
-     * @param order draws the order of the elements of unordered sets and maps; null for the stored order
-     * @throws IllegalArgumentException if the state is not one of this object
-     */
-    public void restore(byte[] snapshot, @Nullable Random order) {
-        if (own != null) {
-            try {
-                own.restore(new ByteArrayInputStream(snapshot));
-            } catch (IOException e) {
-                throw new IllegalArgumentException("the snapshot cannot be read: " + e.getMessage(), e);
-            }
-        } else if (state != null) {
-            state.restore(order == null ? new StateReader(snapshot) : StateReader.shuffling(snapshot, order));
+    long fingerprint(BoundVersion version) {
+        ObjectState.Fields fields = version.fields();
+        return state == null || fields == null ? 0 : state.fingerprint(fields);
+    }
+
+    void requireRestorable(BoundVersion version, StateReader in, long fingerprint) {
+        ObjectState.Fields fields = version.fields();
+        if (state != null && fields != null) {
+            state.requireRestorable(fields, in, fingerprint);
+        }
+    }
+
+    byte[] save(BoundVersion version, boolean isLenient) {
+        return state == null ? saveByItself() : state.save(Objects.requireNonNull(version.fields()), isLenient);
+    }
+
+    byte[] saveCanonical() {
+        return state == null ? saveByItself() : state.former().saveCanonical();
+    }
+
+    private byte[] saveByItself() {
+        try (ByteArrayOutputStream bytes = new ByteArrayOutputStream()) {
+            Objects.requireNonNull(declared.snapshots()).save(bytes);
+            return bytes.toByteArray();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Takes over the state that the remaining bytes hold. */
+    void restore(BoundVersion version, StateReader in) {
+        if (state == null) {
+            restoreByItself(in.rest());
+        } else {
+            state.restore(Objects.requireNonNull(version.fields()), in);
+        }
+    }
+
+    void restoreFormer(byte[] snapshot, @Nullable Random order) {
+        if (state == null) {
+            restoreByItself(snapshot);
+        } else {
+            state.reset();
+            state.former().restore(order == null ? new StateReader(snapshot) : StateReader.shuffling(snapshot, order));
+        }
+    }
+
+    private void restoreByItself(byte[] snapshot) {
+        try {
+            Objects.requireNonNull(declared.snapshots()).restore(new ByteArrayInputStream(snapshot));
+        } catch (IOException e) {
+            throw new IllegalArgumentException("the snapshot cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Remembers the state of a new object, to which {@link #reset} returns. */
+    void keepInitialState() {
+        if (state == null && initialState == null) {
+            initialState = saveByItself();
+        }
+    }
+
+    void reset() {
+        if (state == null) {
+            restoreByItself(Objects.requireNonNull(initialState));
+        } else {
+            state.reset();
         }
     }
 }

@@ -1,9 +1,13 @@
 package io.synod.internal.replicate;
 
+import io.synod.internal.Failure;
+import io.synod.internal.state.Evolution;
+import io.synod.internal.state.Fingerprint;
 import io.synod.internal.state.StateCodec;
 import io.synod.internal.state.StateCodecs;
 import io.synod.internal.state.StateReader;
 import io.synod.internal.state.StateWriter;
+import io.synod.internal.state.StoredType;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -11,6 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +28,7 @@ public final class Operation {
     private final String name;
     private final List<StateCodec> parameters = new ArrayList<>();
     private final @Nullable StateCodec result;
+    private final @Nullable StateCodec compared;
     private final int signature;
     private final int formerSignature;
 
@@ -36,10 +43,68 @@ public final class Operation {
         }
         result = method.getReturnType() == void.class ? null
                 : codecs.of(method.getGenericReturnType(), where + ", result");
+        compared = result;
         signature = checksum(signatureText());
         StateCodecs former = codecs.inFormat1();
         formerSignature = checksum(name + Arrays.stream(types).map(type -> former.of(type, where)).toList());
         method.setAccessible(true);
+    }
+
+    /** Makes the same command as another version has it. */
+    private Operation(Operation own, Schema.Command stored, Evolution evolution) {
+        this.method = own.method;
+        this.command = true;
+        this.name = own.name;
+        this.signature = stored.signature();
+        this.formerSignature = stored.formerSignature();
+        if (own.parameters.size() != stored.parameters().size()) {
+            throw new IllegalArgumentException("the command '" + name + "' is stored with the parameters "
+                    + stored.parameters() + ", and is "
+                    + own.signatureText()
+                    + " here. Parameters cannot change: add a command of another name, or take a record, which may grow");
+        }
+        for (int i = 0; i < own.parameters.size(); i++) {
+            parameters.add(evolution.bind(own.parameters.get(i), stored.parameters().get(i),
+                    "parameter " + (i + 1) + " of " + name));
+        }
+        this.result = own.result;
+        this.compared = comparedIn(stored.result(), evolution);
+    }
+
+    /** Returns the codec by which results are compared with those of another version. No result is stored, so its type may change. */
+    private @Nullable StateCodec comparedIn(@Nullable StoredType stored, Evolution evolution) {
+        if (stored == null) {
+            if (result != null) {
+                evolution.added("the result of " + name);
+            }
+            return null;
+        }
+        try {
+            if (result != null) {
+                // A failure would leave incomplete codecs in the evolution.
+                var unused = new Evolution().bind(result, stored, name);
+                return evolution.bind(result, stored, name);
+            }
+        } catch (IllegalArgumentException ignored) {
+            // The former result counts as removed.
+        }
+        evolution.removed("the result " + stored + " of " + name);
+        return null;
+    }
+
+    /**
+     * Returns this command as another version has it.
+     *
+     * @throws IllegalArgumentException if its parameters have changed
+     */
+    Operation bind(Schema.Command stored, Evolution evolution) {
+        return new Operation(this, stored, evolution);
+    }
+
+    /** Returns this command as a schema has it. */
+    Schema.Command stored() {
+        return new Schema.Command(name, signature, formerSignature,
+                parameters.stream().map(StateCodec::stored).toList(), result == null ? null : result.stored());
     }
 
     private static int checksum(String text) {
@@ -128,16 +193,66 @@ public final class Operation {
         return out.toByteArray();
     }
 
-    /** Runs the method. The caller gets a copy of the returned value, unless that value is immutable. An exception of the method is its result. */
+    /** Returns the hash of a result, as far as the version has it. */
+    long hashOf(@Nullable Object value) {
+        try {
+            return compared == null ? 0 : Fingerprint.ofResult(compared, value);
+        } catch (IllegalArgumentException e) {
+            // The caller is told when the result is copied.
+            return 0;
+        }
+    }
+
+    /** Returns the hash of a result in which the order of lists counts too. */
+    long exactHashOf(@Nullable Object value) {
+        return compared == null ? 0 : Fingerprint.of(compared, value);
+    }
+
+    /** Returns whether two lists of arguments are equal in all that is stored. */
+    boolean areEqual(@Nullable Object[] one, @Nullable Object[] other) {
+        return IntStream.range(0, one.length).allMatch(
+                i -> Fingerprint.of(parameters.get(i), one[i]) == Fingerprint.of(parameters.get(i), other[i]));
+    }
+
+    /** Returns arguments into which a query cannot put anything that the caller would see. */
+    @Nullable
+    Object[] copyArguments(@Nullable Object[] arguments) {
+        @Nullable Object[] copies = arguments.clone();
+        for (int i = 0; i < copies.length; i++) {
+            try {
+                copies[i] = parameters.get(i).copy(arguments[i]);
+            } catch (IllegalArgumentException ignored) {
+                // The arguments of a query are not stored, so it may take a subclass.
+            }
+        }
+        return copies;
+    }
+
+    /** Returns a copy of a returned value, unless that value is immutable. */
+    @Nullable
+    Object copyResult(@Nullable Object value) {
+        return result == null ? null : result.copy(value);
+    }
+
+    /**
+     * Runs the method. What it throws is its result, which may hold parts of the state.
+     *
+     * @throws IllegalStateException if a command fails for a reason that lies in this process, such as a lack of memory
+     */
     CallResult run(Object object, @Nullable Object[] arguments) {
         try {
-            Object value = method.invoke(object, arguments);
-            return new CallResult(result == null ? null : result.copy(value), null);
+            return new CallResult(method.invoke(object, arguments), null);
         } catch (InvocationTargetException e) {
-            if (e.getCause() instanceof Exception failure) {
+            Throwable thrown = Objects.requireNonNullElse(e.getCause(), e);
+            if (thrown instanceof Exception failure) {
                 return new CallResult(null, failure);
             }
-            throw new IllegalStateException(name + " failed: " + e.getCause(), e.getCause());
+            boolean isLocal = thrown instanceof LinkageError
+                    || thrown instanceof VirtualMachineError && !(thrown instanceof StackOverflowError);
+            if (command && isLocal) {
+                throw new IllegalStateException(name + " failed: " + thrown, thrown);
+            }
+            return new CallResult(null, new Failure.ErrorThrown(method.getName(), thrown));
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
         }

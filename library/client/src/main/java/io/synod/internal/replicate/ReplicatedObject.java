@@ -9,13 +9,14 @@ import io.synod.internal.read.LocalLog;
 import io.synod.submission.CallBatcher;
 import io.synod.submission.ValueOutcome;
 import java.lang.reflect.Method;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,28 +37,54 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     }
 
     private static final long CLOSE_MILLIS_MAX = 1_000;
+    private static final long LOOK_MILLIS = 5;
+    private static final long LOCK_MILLIS = 100;
+
+    /** A copy whose state is larger leaves no snapshot when it is closed, because that would take too long. */
+    private static final long PARTING_BYTES_MAX = 8L << 20;
 
     private final ObjectCopy<T> copy;
-    private final MachineEntry entries;
+    private final MachineEntry layout;
     private final Appender appender;
-    private final long caller = new SecureRandom().nextLong();
+    private final CopyParts parts;
+    private final ConcurrentHashMap<Long, Call> calls;
     private final AtomicLong numbers = new AtomicLong();
-    private final ConcurrentHashMap<Long, Call> calls = new ConcurrentHashMap<>();
+    private final Notices notices;
+    private final SnapshotSchedule schedule;
+    private final CopyEntries entries;
     private final CopyLoop loop;
+    private final CopyWatch watch;
     private final CallBatcher<Long> turns;
+    private final long deadlineNanos;
+    private final AtomicBoolean closed = new AtomicBoolean();
+
     /** Collects the commands of a turn. Only the thread that begins the turn uses it. */
     private ValueGroup turn = new ValueGroup();
     private volatile @Nullable Call lastWithNext;
 
-    /** Starts the thread that brings the copy up to date. The local log must be that of the appender's node. */
+    /**
+     * Starts the threads that bring the copy up to date. The local log must be that of the appender's node.
+     *
+     * @throws IllegalArgumentException if the name is empty or too long
+     */
     public ReplicatedObject(String name, ObjectCopy<T> copy, Appender appender, LocalLog local, Learners learners) {
         this.copy = copy;
-        this.entries = new MachineEntry(name);
+        this.layout = new MachineEntry(name);
         this.appender = appender;
-        this.loop = new CopyLoop(name, copy, learners, local, caller, calls);
-        this.turns =
-                new CallBatcher<>(new ReadBarrier(local.readPoints()::ask, loop.progress(), ReadBarrier.PATIENCE)::pass,
-                        this::submitTurn);
+        this.deadlineNanos = appender.deadlineNanos();
+        this.parts = CopyParts.of(name);
+        this.calls = parts.calls();
+        this.notices = new Notices(name, parts.caller(), appender);
+        SnapshotStore snapshots = new SnapshotStore(learners, name);
+        this.schedule = new SnapshotSchedule(name, snapshots, parts.status(), System::nanoTime);
+        this.entries = new CopyEntries(parts, copy, schedule, notices);
+        this.loop = new CopyLoop(parts, entries, learners, local, snapshots, schedule);
+        this.watch = new CopyWatch(parts, entries, notices, local.readPoints()::ask, deadlineNanos);
+        this.turns = new CallBatcher<>(
+                new ReadBarrier(local.readPoints()::ask, parts.progress(), ReadBarrier.PATIENCE)::pass,
+                this::submitTurn);
+        entries.wakeBy(watch::wake);
+        watch.start(loop::reload);
         loop.start();
     }
 
@@ -67,9 +94,8 @@ public final class ReplicatedObject<T> implements AutoCloseable {
      * @throws Failure if there is no result
      */
     public CallResult call(Method method, @Nullable Object[] arguments) {
-        return copy.operation(method).isCommand()
-                ? await(submit(copy.encode(method, arguments), Sending.AWAITED))
-                : query(method, arguments, true);
+        Invocation call = new Invocation(copy.operation(method), arguments);
+        return call.isCommand() ? await(submit(call, Sending.AWAITED)) : query(method, arguments, true);
     }
 
     /**
@@ -79,20 +105,55 @@ public final class ReplicatedObject<T> implements AutoCloseable {
      * @throws Failure if the copy has stopped
      */
     public CompletableFuture<CallResult> async(Consumer<? super T> code, Sending sending) {
-        List<byte[]> recorded = copy.record(code);
-        if (recorded.size() != 1 || !copy.isCommand(recorded.getFirst())) {
-            throw new IllegalArgumentException("async() takes one call of a command, not "
-                    + recorded.stream().map(copy::describe).toList());
-        }
-        return submit(recorded.getFirst(), sending);
+        return submit(copy.recordCommand(code, "async()"), sending);
     }
 
-    /** Returns once there is room for the command, which is submitted at once or in its turn. */
-    private Call submit(byte[] command, Sending sending) {
+    /** Returns once there is room for the command. */
+    private Call submit(Invocation call, Sending sending) {
         requireUsable();
-        long number = numbers.getAndIncrement();
-        byte[] entry = entries.write(caller, number, command);
         Call waiting = new Call();
+        if (parts.gate().isOpen()) {
+            submit(call, sending, waiting);
+            return waiting;
+        }
+        // The caller may change the arguments meanwhile, and the active version is not known yet.
+        byte[] kept = copy.encode(call);
+        try {
+            parts.gate().pass(ValueGroup.roomOf(kept.length), () -> submitLate(kept, sending, waiting),
+                    waiting::completeExceptionally);
+        } catch (InterruptedException e) {
+            interrupted(waiting);
+        }
+        return waiting;
+    }
+
+    private void submitLate(byte[] call, Sending sending, Call waiting) {
+        try {
+            // A caller that waits may have given up.
+            if (sending != Sending.AWAITED || waiting.take()) {
+                submit(copy.decode(call), Sending.AT_ONCE, waiting);
+            }
+        } catch (RuntimeException e) {
+            waiting.completeExceptionally(e);
+        }
+    }
+
+    private static void interrupted(Call waiting) {
+        Thread.currentThread().interrupt();
+        waiting.completeExceptionally(new Failure.Refused(RefusalReason.NOT_SENT,
+                "interrupted while waiting for room; the command never runs"));
+    }
+
+    /** Submits a command at once or in its turn. */
+    private void submit(Invocation call, Sending sending, Call waiting) {
+        long number = numbers.getAndIncrement();
+        byte[] entry;
+        try {
+            entry = layout.write(parts.caller(), number, entries.machine().encode(call));
+        } catch (Failure.NotActive e) {
+            waiting.completeExceptionally(e);
+            return;
+        }
         try {
             if (sending == Sending.AWAITED) {
                 appender.submitAll();
@@ -113,12 +174,9 @@ public final class ReplicatedObject<T> implements AutoCloseable {
                 requireOutcome(number, waiting);
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             calls.remove(number);
-            waiting.completeExceptionally(new Failure.Refused(RefusalReason.NOT_SENT,
-                    "interrupted while waiting for room; the command never runs"));
+            interrupted(waiting);
         }
-        return waiting;
     }
 
     private void submitInTurn(long number, byte[] entry, Call waiting, Runnable ended) {
@@ -154,7 +212,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
 
     /** Fails a call that came while the copy stopped, because that call would otherwise wait for ever. */
     private void requireOutcome(long number, Call waiting) {
-        String stopped = loop.whyStopped();
+        String stopped = parts.status().whyStopped();
         if (stopped != null && !waiting.isDone()) {
             fail(number, new Failure.OutcomeUnknown(stopped + "; the command may still run elsewhere"));
         }
@@ -168,7 +226,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     }
 
     private void requireUsable() {
-        loop.requireRunning();
+        parts.status().requireRunning();
         if (loop.isThisThread()) {
             throw new IllegalStateException("a command must not call the replicated object: it would wait for itself");
         }
@@ -181,20 +239,101 @@ public final class ReplicatedObject<T> implements AutoCloseable {
      * @throws Failure if there is no result
      */
     public CallResult query(Method method, @Nullable Object[] arguments, boolean linearizable) {
-        if (copy.operation(method).isCommand()) {
+        Invocation call = new Invocation(copy.operation(method), arguments);
+        if (call.isCommand()) {
             throw new UnsupportedOperationException(method.getName() + " is a command; call() runs it");
         }
         requireUsable();
         if (linearizable) {
-            appender.submitAll();
-            await(turns.ask());
+            awaitCurrent();
         }
-        loop.lock().readLock().lock();
+        CallResult result;
+        CompletableFuture<Void> confirmed;
+        lockForReading();
         try {
-            return copy.query(method, arguments);
+            result = entries.machine().query(call);
+            confirmed = parts.agreement().hold();
+            parts.status().requireAvailable();
         } finally {
-            loop.lock().readLock().unlock();
+            parts.lock().readLock().unlock();
         }
+        if (confirmed != null) {
+            appender.submitAll();
+            awaitConfirmation(confirmed);
+        }
+        return result;
+    }
+
+    /** Waits until the copy has every command that returned before. */
+    private void awaitCurrent() {
+        appender.submitAll();
+        if (!parts.gate().isOpen()) {
+            CompletableFuture<Boolean> open = new CompletableFuture<>();
+            try {
+                parts.gate().pass(0, () -> open.complete(true), open::completeExceptionally);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            await(open);
+        }
+        await(turns.ask());
+    }
+
+    /** A command may never give the lock back, so the wait ends when the copy says so. An interrupt does not end it. */
+    private void lockForReading() {
+        boolean wasInterrupted = false;
+        try {
+            while (true) {
+                parts.status().requireAvailable();
+                try {
+                    if (parts.lock().readLock().tryLock(LOCK_MILLIS, TimeUnit.MILLISECONDS)) {
+                        return;
+                    }
+                } catch (InterruptedException e) {
+                    wasInterrupted = true;
+                }
+            }
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private void awaitConfirmation(CompletableFuture<Void> confirmed) {
+        if (!await(confirmed.thenApply(none -> true).completeOnTimeout(false, deadlineNanos, TimeUnit.NANOSECONDS))) {
+            throw new Failure("a command has thrown at this copy of '" + parts.name()
+                    + "', and the cluster does not answer whether it has at the others too");
+        }
+    }
+
+    /** Returns the number of the active version, after all that returned before. */
+    public int activeVersion() {
+        requireUsable();
+        awaitCurrent();
+        return entries.machine().activeNumber();
+    }
+
+    /**
+     * Activates this process's version, unless it is active.
+     *
+     * @throws Failure if it is not active afterwards
+     */
+    public void activate() {
+        requireUsable();
+        awaitCurrent();
+        CompletableFuture<Void> activated = entries.rollout().request();
+        watch.wake();
+        // The copy may have stopped just before the request.
+        requireUsable();
+        await(activated.thenApply(none -> true));
+    }
+
+    /** Adds a listener of events, and returns what removes it. It waits a moment for the copy to know where the log ends now. */
+    public Runnable listen(Consumer<Listeners.Emitted> listener) {
+        Runnable removal = parts.listeners().add(listener);
+        entries.present().copy().completeOnTimeout(null, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS).join();
+        return removal;
     }
 
     private static <V> V await(CompletableFuture<V> future) {
@@ -218,23 +357,53 @@ public final class ReplicatedObject<T> implements AutoCloseable {
 
     /** Returns the last instance of the log whose commands have all run at this copy; 0 for none. */
     public long applied() {
-        return loop.progress().applied();
+        return parts.progress().applied();
     }
 
-    /** Returns why this copy has stopped, in one line; null while it runs, and once it is closed. */
+    /** Returns why this copy answers nothing, in one line; null while it answers, and once it is closed. */
     public @Nullable String whyFailed() {
-        return loop.isClosed() ? null : loop.whyStopped();
+        return parts.status().isClosed() ? null : parts.status().whyUnavailable();
     }
 
-    /** Stops this copy, and no other. It first waits up to a second for commands of {@link Sending#WITH_NEXT}. */
+    /** Returns a line for each problem with which this copy goes on answering. */
+    public List<String> warnings() {
+        return parts.status().warnings();
+    }
+
+    /** Stops this copy, and no other. It first waits up to a second each for commands of {@link Sending#WITH_NEXT}, and for a snapshot. */
     @Override
     public void close() {
+        if (closed.getAndSet(true)) {
+            return;
+        }
         Call last = lastWithNext;
         if (last != null && !last.isDone()) {
             appender.submitAll();
             last.handle((result, thrown) -> true).completeOnTimeout(false, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)
                     .join();
         }
+        if (parts.gate().isOpen() && !loop.isThisThread()) {
+            leaveSnapshot();
+            notices.send(new Notice.Farewell());
+        }
         loop.close();
+        watch.close();
+        schedule.close();
+        parts.listeners().close();
+    }
+
+    /** The next process then need not run the commands again. */
+    private void leaveSnapshot() {
+        ObjectMachine<?> machine = entries.machine();
+        if (schedule.unsavedBytes() > 0 && machine.bytes() + schedule.unsavedBytes() <= PARTING_BYTES_MAX) {
+            schedule.require();
+        }
+        appender.submitAll();
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MILLIS_MAX);
+        while (machine.isWhole() && schedule.isPending() && parts.gate().isOpen() && System.nanoTime() - end < 0
+                && !Thread.currentThread().isInterrupted()) {
+            watch.wake();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
+        }
     }
 }

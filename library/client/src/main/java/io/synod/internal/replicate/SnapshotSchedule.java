@@ -5,7 +5,8 @@ import io.synod.protocol.LogId;
 import io.synod.runtime.Threads;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -15,11 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a copy gives learners a snapshot. A snapshot is due after a number of instances or bytes of the log. It is also due each day in
- * which the log grew, because learners drop old values. No snapshot is due if another copy has stored one meanwhile. One thread uses the schedule.
+ * which the log grew, because learners drop old values. No snapshot is due if another copy has stored one meanwhile. The thread that applies
+ * the log uses the schedule; any thread may ask whether a snapshot is due, or require one.
  */
 final class SnapshotSchedule {
-
-    private static final System.Logger logger = System.getLogger(SnapshotSchedule.class.getName());
 
     private static final long INSTANCES = 100_000;
     private static final long BYTES = 64L << 20;
@@ -27,20 +27,19 @@ final class SnapshotSchedule {
     private static final long LOOK_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final int TRIES = 3;
-    private static final long TRY_MILLIS = 500;
 
     private enum State {
         /** No snapshot is due. */
         IDLE,
         /** Learners are being asked whether another copy has stored a newer snapshot, or a snapshot is being sent. */
         BUSY,
-        /** A snapshot is due at the end of the next instance. */
+        /** A snapshot is due at the next check. */
         DUE
     }
 
     private final String name;
     private final SnapshotStore store;
+    private final CopyStatus status;
     private final LongSupplier nanoTime;
     /** This factor stretches the intervals, so that copies that began together are due one after the other. */
     private final double share = 1 + ThreadLocalRandom.current().nextDouble() / 2;
@@ -53,7 +52,11 @@ final class SnapshotSchedule {
     private volatile long pausedUntilNanos;
     private volatile long pauseNanos = RETRY_NANOS;
     private volatile @Nullable Thread background;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile boolean isRequired;
+
+    /** The object's commands since the newest snapshot have this many bytes. */
+    private volatile long unsavedBytes;
+
     private long completedNanos;
     /** Is true if the next question to learners was put off. */
     private boolean isPutOff;
@@ -62,9 +65,10 @@ final class SnapshotSchedule {
     private long bytes;
 
     /** @param nanoTime a monotonic clock */
-    SnapshotSchedule(String name, SnapshotStore store, LongSupplier nanoTime) {
+    SnapshotSchedule(String name, SnapshotStore store, CopyStatus status, LongSupplier nanoTime) {
         this.name = name;
         this.store = store;
+        this.status = status;
         this.nanoTime = nanoTime;
         pausedUntilNanos = nanoTime.getAsLong();
         completedNanos = pausedUntilNanos;
@@ -79,36 +83,82 @@ final class SnapshotSchedule {
     /** Says that the copy has restored the snapshot at this instance. */
     void restored(long at) {
         instance = at;
+        unsavedBytes = 0;
+        isRequired = false;
     }
 
-    /** Says that there has never been a snapshot. The first is due at once, so that learners know that the object exists. */
-    void requireFirst() {
-        state.set(State.DUE);
+    /** Makes a snapshot due at once. */
+    void require() {
+        isRequired = true;
     }
 
+    /** Says that another copy takes a snapshot now. */
+    void takenElsewhere() {
+        unsavedBytes = 0;
+    }
+
+    /** Counts a value of the log. */
     void read(int count) {
         bytes += count;
     }
 
-    /**
-     * Says that the copy has applied an instance, and takes a snapshot if one is due.
-     *
-     * @param current writes the state as it is
-     */
-    void complete(LogId log, long last, Supplier<byte[]> current) {
+    /** Counts a command of the object. A learner appends those to the checkpoint, so that its instance does not tell how old the state is. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread at a time applies the log
+    void command(int count) {
+        unsavedBytes += count;
+    }
+
+    long unsavedBytes() {
+        return unsavedBytes;
+    }
+
+    /** Returns whether this copy should take a snapshot at a check. */
+    boolean isDue() {
+        State now = state.get();
+        return now == State.DUE
+                || now == State.IDLE && (isRequired || unsavedBytes >= share * BYTES) && !store.areDiskless()
+                        && nanoTime.getAsLong() - pausedUntilNanos >= 0;
+    }
+
+    /** Returns whether a snapshot is due or under way. */
+    boolean isPending() {
+        return state.get() == State.BUSY || isDue();
+    }
+
+    /** Says that the copy has applied an instance, and asks learners whether a snapshot is due if that may be so. */
+    void complete(long last) {
         if (countedFrom != instance) {
             countedFrom = instance;
             bytes = 0;
         }
-        if (state.get() == State.DUE && log.isKnown()) {
-            state.set(State.BUSY);
-            SnapshotStore.Snapshot snapshot = new SnapshotStore.Snapshot(log, last, current.get());
-            inBackground(() -> store(snapshot));
-        } else if (state.get() == State.IDLE && last > instance && maybeDue(last)) {
+        if (state.get() == State.IDLE && !isRequired && last > instance && maybeDue(last)) {
             state.set(State.BUSY);
             isPutOff = false;
             boolean isMuch = bytes >= share * BYTES;
             inBackground(() -> look(last, isMuch));
+        }
+    }
+
+    /**
+     * Takes a snapshot, and stores it once it is known to be good.
+     *
+     * @param current writes the state as it is
+     * @param agreed is completed if the other copies have the same state
+     */
+    void take(LogId log, long last, Supplier<ObjectMachine.Saved> current, CompletableFuture<Void> agreed) {
+        if (!log.isKnown() || state.getAndSet(State.BUSY) == State.BUSY) {
+            isRequired = true;
+            return;
+        }
+        isRequired = false;
+        unsavedBytes = 0;
+        try {
+            ObjectMachine.Saved saved = current.get();
+            inBackground(() -> store(last, saved, agreed));
+        } catch (RuntimeException e) {
+            status.warnOfState(e);
+            tryLater();
+            state.set(State.IDLE);
         }
     }
 
@@ -141,30 +191,31 @@ final class SnapshotSchedule {
         return State.IDLE;
     }
 
-    private State store(SnapshotStore.Snapshot snapshot) throws InterruptedException {
-        // This copy may be ahead of the learners for a moment.
-        for (int i = 0; i < TRIES; i++) {
-            if (store.store(snapshot) > 0) {
-                instance = snapshot.instance();
-                pauseNanos = RETRY_NANOS;
-                lookLater();
-                return State.IDLE;
-            }
-            if (closed.await(TRY_MILLIS, TimeUnit.MILLISECONDS)) {
-                break;
-            }
+    private State store(long at, ObjectMachine.Saved saved, CompletableFuture<Void> agreed)
+            throws IOException, InterruptedException {
+        try {
+            saved.check().run();
+            status.clear(CopyStatus.Concern.STATE);
+            agreed.get();
+        } catch (ExecutionException e) {
+            // The copy differs, and loads another state.
+            return State.IDLE;
+        } catch (RuntimeException e) {
+            status.warnOfState(e);
+            tryLater();
+            return State.IDLE;
         }
-        warn(store.lastRefusal());
-        pause();
-        lookNanos = pausedUntilNanos;
+        store.store(at, saved.bytes());
+        status.clear(CopyStatus.Concern.SNAPSHOTS);
+        instance = at;
+        pauseNanos = RETRY_NANOS;
+        lookLater();
         return State.IDLE;
     }
 
-    private void warn(@Nullable String cause) {
-        if (cause != null && closed.getCount() > 0) {
-            logger.log(System.Logger.Level.WARNING,
-                    () -> "A snapshot of '" + name + "' was not stored, and is tried again later: " + cause);
-        }
+    private void tryLater() {
+        isRequired = true;
+        pause();
     }
 
     private void pause() {
@@ -182,8 +233,9 @@ final class SnapshotSchedule {
             try {
                 next = task.run();
             } catch (IOException | Failure e) {
-                warn(String.valueOf(e.getMessage()));
-                pause();
+                status.warn(CopyStatus.Concern.SNAPSHOTS,
+                        "has not stored a snapshot, and tries again later: " + e.getMessage());
+                tryLater();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } finally {
@@ -192,12 +244,13 @@ final class SnapshotSchedule {
         });
     }
 
-    /** Waits a moment for a snapshot that is being stored, and tries no more after it. Any thread may call it. */
+    /** Waits a moment for a snapshot that is being stored, and then gives it up. Any thread may call it. */
     void close() {
-        closed.countDown();
+
         Thread last = background;
         if (last != null) {
             Threads.awaitEnd(last);
+            last.interrupt();
         }
     }
 }

@@ -4,15 +4,25 @@ import io.synod.internal.Failure;
 import io.synod.internal.read.LearnerCalls;
 import io.synod.internal.read.Learners;
 import io.synod.protocol.LogId;
+import io.synod.protocol.entry.ObjectLayout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Stores and loads the snapshots of one replicated object. Learners keep them as checkpoints under the object's name. */
+/** Stores and loads the snapshots of one replicated object, and the list of its skipped commands. Learners keep them as checkpoints. */
 final class SnapshotStore {
 
-    private static final int COPIES = 2;
     private static final String NEW_OBJECT = "synod-new-object";
 
     /**
@@ -20,15 +30,24 @@ final class SnapshotStore {
      *
      * @param log the log that the state belongs to
      * @param instance the state holds every command up to this instance
+     * @param isOfFormerFormat whether a library without versions has stored it, under the object's own name
      */
-    record Snapshot(LogId log, long instance, byte[] state) {
+    record Snapshot(LogId log, long instance, byte[] bytes, boolean isOfFormerFormat) {
 
         /** Returns whether an operator stored this snapshot to say that the object had no commands before. */
         boolean isOfNewObject() {
-            return state.length <= NEW_OBJECT.length() + "\r\n".length()
-                    && new String(state, StandardCharsets.UTF_8).strip().equals(NEW_OBJECT);
+            return bytes.length <= NEW_OBJECT.length() + "\r\n".length()
+                    && new String(bytes, StandardCharsets.UTF_8).strip().equals(NEW_OBJECT);
         }
     }
+
+    /**
+     * What a copy begins with.
+     *
+     * @param snapshot null if there is none, and the log alone makes the state
+     * @param skips the positions of the entries that it passes over
+     */
+    record Found(@Nullable Snapshot snapshot, Set<String> skips) {}
 
     /**
      * The newest snapshot that learners have.
@@ -38,48 +57,67 @@ final class SnapshotStore {
      */
     record Newest(long instance, Duration age) {}
 
-    /** What all learners have answered to the question for their newest snapshot. */
+    /** What learners have answered to the question for their newest checkpoint of a name. */
     private static final class Answers {
-
+        final String checkpoint;
+        final List<LearnerCalls> answering = new ArrayList<>();
         Newest newest = new Newest(0, Duration.ZERO);
+
         @Nullable
         LearnerCalls holder;
+
         /** Why a learner that may have a snapshot has not said so. */
         @Nullable
         String silent;
+
         int diskless;
+
+        Answers(String checkpoint) {
+            this.checkpoint = checkpoint;
+        }
+
+        LearnerCalls.@Nullable Loaded load() throws IOException, InterruptedException {
+            return holder == null ? null : holder.loadSnapshot(checkpoint, newest.instance());
+        }
     }
 
     private final Learners learners;
     private final String name;
+    private final String snapshots;
+    private final String skips;
     private volatile boolean areDiskless;
-    private volatile @Nullable String lastRefusal;
 
     SnapshotStore(Learners learners, String name) {
         this.learners = learners;
         this.name = name;
+        this.snapshots = ObjectLayout.checkpointName(ObjectLayout.SNAPSHOTS, name);
+        this.skips = ObjectLayout.checkpointName(ObjectLayout.SKIPS, name);
     }
 
     /**
-     * Returns the newest snapshot that any learner has; null if there is no snapshot, and the log alone makes the state.
+     * Returns the newest snapshot that any learner has.
      *
      * @throws IOException if a learner that may have a snapshot does not answer
      * @throws Failure.LogGone if there is no snapshot, and the beginning of the log is gone
      */
-    @Nullable
-    Snapshot newest() throws IOException, InterruptedException {
-        Answers answers = askAll();
-        if (answers.holder != null) {
-            LearnerCalls.Loaded loaded = answers.holder.loadSnapshot(name, answers.newest.instance());
-            return new Snapshot(loaded.log(), answers.newest.instance(), loaded.state());
+    Found newest() throws IOException, InterruptedException {
+        Answers first = askAll();
+        Answers answers = first.holder == null ? ask(first.answering, name) : first;
+        LearnerCalls.Loaded loaded = answers.load();
+        Set<String> skipped = skips(first.answering);
+        if (loaded != null) {
+            return new Found(
+                    new Snapshot(loaded.log(), answers.newest.instance(), loaded.state(), first.holder == null),
+                    skipped);
         }
         if (isLogWhole()) {
-            return null;
+            return new Found(null, skipped);
         }
-        if (answers.silent != null) {
-            throw new IOException("whether there is a snapshot of '" + name + "' is not known: " + answers.silent);
+        String silent = first.silent == null ? answers.silent : first.silent;
+        if (silent != null) {
+            throw new IOException("whether there is a snapshot of '" + name + "' is not known: " + silent);
         }
-        boolean kept = answers.diskless == 0;
+        boolean kept = first.diskless == 0;
         // Only a person can tell an object that is new from one whose snapshots were lost.
         throw new Failure.LogGone(
                 "the beginning of the log is not retained any more, and there is no snapshot of '" + name
@@ -88,28 +126,49 @@ final class SnapshotStore {
                         + (kept ? ". If it is new, say so once: " + learners.get(0).howToStore(name, NEW_OBJECT) : ""));
     }
 
+    /** Returns the positions of the entries that operators have had skipped, as some learners know them. */
+    Set<String> skips(List<LearnerCalls> asked) throws IOException, InterruptedException {
+        LearnerCalls.Loaded listed = ask(asked, skips).load();
+        return listed == null ? Set.of()
+                : Set.copyOf(new String(listed.state(), StandardCharsets.UTF_8).lines().toList());
+    }
+
     /** Asks learners for the newest snapshot; null if they keep none. */
     @Nullable
     Newest askNewest() throws InterruptedException {
         Answers answers = askAll();
-        return answers.diskless == learners.all().size() ? null : answers.newest;
+        return areDiskless ? null : answers.newest;
+    }
+
+    /** As {@link #askNewest}, but also for the snapshots of a library without versions. */
+    @Nullable
+    Newest askNewestOfAnyFormat() throws InterruptedException {
+        Answers answers = askAll();
+        return areDiskless ? null : answers.holder == null ? ask(answers.answering, name).newest : answers.newest;
     }
 
     private Answers askAll() throws InterruptedException {
-        Answers answers = new Answers();
-        for (LearnerCalls learner : learners.all()) {
+        List<LearnerCalls> all = learners.all();
+        Answers answers = ask(all, snapshots);
+        areDiskless = answers.diskless == all.size();
+        return answers;
+    }
+
+    private static Answers ask(List<LearnerCalls> asked, String checkpoint) throws InterruptedException {
+        Answers answers = new Answers(checkpoint);
+        for (LearnerCalls learner : asked) {
             try {
-                LearnerCalls.Newest answer = learner.newestSnapshot(name);
+                LearnerCalls.Newest answer = learner.newestSnapshot(checkpoint);
                 if (answer instanceof LearnerCalls.Newest.Has has && has.instance() > answers.newest.instance()) {
                     answers.newest = new Newest(has.instance(), has.age());
                     answers.holder = learner;
                 }
                 answers.diskless += answer instanceof LearnerCalls.Newest.KeepsNothing ? 1 : 0;
+                answers.answering.add(learner);
             } catch (IOException e) {
                 answers.silent = learner + ": " + e;
             }
         }
-        areDiskless = answers.diskless == learners.all().size();
         return answers;
     }
 
@@ -127,24 +186,59 @@ final class SnapshotStore {
         return false;
     }
 
-    /** Returns why a learner last did not take a snapshot; null if learners have no disk, and so keep none. */
-    @Nullable
-    String lastRefusal() {
-        return areDiskless ? null : lastRefusal;
+    /** Returns whether the learners, when they were last asked, had no disk, and so keep no snapshots. */
+    boolean areDiskless() {
+        return areDiskless;
     }
 
-    /** Gives a snapshot to two learners, or to the only one; returns how many keep it. */
-    int store(Snapshot snapshot) throws InterruptedException {
-        int kept = 0;
-        for (int i = 0; i < learners.all().size() && kept < COPIES; i++) {
-            try {
-                learners.get(snapshot.instance() + i).storeSnapshot(name, snapshot.instance(), snapshot.state());
-                kept++;
-            } catch (IOException e) {
-                // The next learner may take the snapshot. If none does, the schedule tries again later.
-                lastRefusal = String.valueOf(e.getMessage());
+    /**
+     * Gives all learners a snapshot; an empty one says that the object was deleted.
+     *
+     * @throws IOException if none takes it
+     */
+    void store(long instance, byte[] state) throws IOException, InterruptedException {
+        storeAtAll(snapshots, instance, ObjectLayout.checkpointOf(state));
+    }
+
+    /**
+     * Gives all learners the positions of the entries that copies pass over.
+     *
+     * @throws IOException if none takes them
+     */
+    void storeSkips(long instance, Set<String> positions) throws IOException, InterruptedException {
+        storeAtAll(skips, instance, String.join("\n", new TreeSet<>(positions)).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Learners are called side by side, so that one which is silent delays no other. */
+    private void storeAtAll(String checkpoint, long instance, byte[] bytes) throws IOException, InterruptedException {
+        List<Callable<String>> calls = learners.all().stream()
+                .<Callable<String>>map(learner -> () -> storeAt(learner, checkpoint, instance, bytes)).toList();
+        List<String> refusals = new ArrayList<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Future<String> call : threads.invokeAll(calls)) {
+                refusals.add(call.state() == Future.State.SUCCESS ? call.resultNow()
+                        : String.valueOf(call.exceptionNow().getMessage()));
             }
         }
-        return kept;
+        if (!refusals.contains("")) {
+            throw new IOException(refusals.getFirst());
+        }
+    }
+
+    /** Returns why a learner has not taken a checkpoint; empty if it has. */
+    private static String storeAt(LearnerCalls learner, String checkpoint, long instance, byte[] bytes)
+            throws InterruptedException {
+        String refusal = "";
+        // A copy may be ahead of a learner for a moment, and a learner stores one checkpoint at a time.
+        for (long pauseMillis : new long[] {0, 20, 100, 400}) {
+            TimeUnit.MILLISECONDS.sleep(pauseMillis);
+            try {
+                learner.storeSnapshot(checkpoint, instance, bytes);
+                return "";
+            } catch (IOException e) {
+                refusal = learner + ": " + Objects.requireNonNullElse(e.getMessage(), "it cannot be reached");
+            }
+        }
+        return refusal;
     }
 }

@@ -1,42 +1,42 @@
 package io.synod.internal.state;
 
+import io.synod.protocol.Mixing;
 import java.lang.reflect.Array;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes and reads arrays of anything but bytes. */
-final class ArrayCodec extends StateCodec {
+final class ArrayCodec extends SharedCodec {
 
     private final Class<?> element;
     private final StateCodec codec;
 
     ArrayCodec(Class<?> element, StateCodec codec) {
+        super(StoredType.holding(StoredType.Kind.ARRAY, "", List.of(codec)));
         this.element = element;
         this.codec = codec;
     }
 
     @Override
-    public void write(@Nullable Object value, StateWriter out) {
-        if (!out.writePresence(value) || value == null) {
-            return;
-        }
+    void writeNew(Object value, StateWriter out) {
+        out.writeByte(StateWriter.PRESENT);
         int length = Array.getLength(value);
         out.writeNumber(length);
-        out.enter();
-        for (int i = 0; i < length; i++) {
-            codec.write(Array.get(value, i), out);
-        }
-        out.leave();
+        out.deeper(() -> {
+            for (int i = 0; i < length; i++) {
+                codec.write(Array.get(value, i), out);
+            }
+        });
     }
 
     @Override
-    public @Nullable Object read(StateReader in, @Nullable Object existing) {
-        if (!in.readPresence()) {
-            return null;
-        }
+    Object readNew(StateReader in, @Nullable Object existing) {
+        int at = in.position();
+        in.readByte();
         int length = in.readCount();
-        Object array = existing != null && Array.getLength(existing) == length
-                ? existing
-                : Array.newInstance(element, length);
+        Object array =
+                existing != null && Array.getLength(existing) == length ? existing : Array.newInstance(element, length);
+        in.made(at, array);
         for (int i = 0; i < length; i++) {
             Array.set(array, i, codec.read(in, null));
         }
@@ -44,8 +44,20 @@ final class ArrayCodec extends StateCodec {
     }
 
     @Override
-    public boolean isImmutable() {
-        return false;
+    long hash(@Nullable Object value, Fingerprint print) {
+        return value == null ? 0 : print.ofParts(value, () -> {
+            long hash = 1;
+            for (int i = 0; i < Array.getLength(value); i++) {
+                hash = Mixing.mix(codec.hash(Array.get(value, i), print))
+                        + (print.ignoresOrder() ? hash : Mixing.mix(hash));
+            }
+            return hash;
+        });
+    }
+
+    @Override
+    StateCodec bind(StoredType other, Evolution evolution, String where) {
+        return new ArrayCodec(element, evolution.bind(codec, other.part(0), where));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.synod.internal.state;
 
+import io.synod.protocol.Mixing;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,55 +20,71 @@ import java.util.NavigableSet;
 import java.util.Queue;
 import java.util.SequencedCollection;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.BlockingDeque;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes and reads collections and maps. An existing container is filled again, so that it keeps its class and its comparator. */
-final class ContainerCodec extends StateCodec {
+final class ContainerCodec extends SharedCodec {
 
-    private static final int ORDERED = 1;
     private static final Map<Class<?>, Class<?>> USUAL = Map.ofEntries(
             Map.entry(Collection.class, ArrayList.class),
             Map.entry(SequencedCollection.class, ArrayList.class),
             Map.entry(List.class, ArrayList.class),
             Map.entry(Queue.class, ArrayDeque.class),
             Map.entry(Deque.class, ArrayDeque.class),
+            Map.entry(BlockingQueue.class, LinkedBlockingQueue.class),
+            Map.entry(BlockingDeque.class, LinkedBlockingDeque.class),
+            Map.entry(SequencedSet.class, LinkedHashSet.class),
             Map.entry(SortedSet.class, TreeSet.class),
             Map.entry(NavigableSet.class, TreeSet.class),
             Map.entry(SortedMap.class, TreeMap.class),
             Map.entry(NavigableMap.class, TreeMap.class),
+            Map.entry(ConcurrentMap.class, ConcurrentHashMap.class),
+            Map.entry(ConcurrentNavigableMap.class, ConcurrentSkipListMap.class),
             Map.entry(SequencedMap.class, LinkedHashMap.class));
 
     private final Class<?> type;
+
     /** Holds the codecs of keys and values, or the one codec of the elements. */
     private final List<StateCodec> codecs;
 
     ContainerCodec(Class<?> type, List<StateCodec> codecs) {
+        super(StoredType.holding(StoredType.Kind.CONTAINER, type.getSimpleName(), codecs));
         this.type = type;
         this.codecs = codecs;
     }
 
+    private static Collection<?> elementsOf(Object container) {
+        return container instanceof Map<?, ?> map ? map.entrySet() : (Collection<?>) container;
+    }
+
     @Override
-    public void write(@Nullable Object value, StateWriter out) {
-        if (!out.writePresence(value) || value == null) {
-            return;
-        }
-        boolean ordered = isOrdered(value);
-        out.writeByte(ordered ? ORDERED | out.noteSorting(value) : 0);
-        out.enter();
-        if (value instanceof Map<?, ?> map) {
-            out.writeNumber(map.size());
-            writeAll(map.entrySet(), ordered, out);
-        } else if (value instanceof Collection<?> collection) {
-            out.writeNumber(collection.size());
-            writeAll(collection, ordered, out);
-        }
-        out.leave();
+    void writeNew(Object value, StateWriter out) {
+        out.writeByte(StateWriter.PRESENT);
+        boolean ordered = ContainerForm.write(value, out);
+        Collection<?> elements = elementsOf(value);
+        out.writeNumber(elements.size());
+        out.deeper(() -> writeAll(elements, ordered, out));
+    }
+
+    @Override
+    @Nullable
+    String whyNeedsConstructor(Object value) {
+        return ContainerForm.whyNeedsConstructor(value);
     }
 
     private void writeAll(Collection<?> elements, boolean ordered, StateWriter out) {
@@ -79,7 +96,7 @@ final class ContainerCodec extends StateCodec {
         }
         List<byte[]> written = new ArrayList<>(elements.size());
         for (Object element : elements) {
-            StateWriter one = StateWriter.canonical();
+            StateWriter one = out.forElement();
             writeOne(element, one);
             written.add(one.toByteArray());
         }
@@ -96,22 +113,38 @@ final class ContainerCodec extends StateCodec {
         }
     }
 
-    private static boolean isOrdered(Object value) {
-        return value instanceof SequencedMap || value instanceof EnumMap || value instanceof EnumSet
-                || value instanceof CopyOnWriteArraySet || value instanceof StoredOrder
-                || value instanceof Collection && (!(value instanceof Set) || value instanceof SequencedCollection);
+    @Override
+    Object readNew(StateReader in, @Nullable Object existing) {
+        int at = in.position();
+        in.readByte();
+        ContainerForm form = ContainerForm.read(in);
+        Comparator<?> own = (form.sorting() & Sorting.OWN) == 0 ? null : in.nextComparator();
+        int count = in.readCount();
+        Object container =
+                form.sorting() == Sorting.NONE ? unsorted(form, count, existing) : sorted(form, own, existing);
+        boolean lacksComparator = form.sorting() == Sorting.OWN && own == null && Sorting.of(container) == Sorting.NONE;
+        Object shown = lacksComparator ? StoredOrder.of(container)
+                : form.isUnmodifiable() ? form.unmodifiable(container) : container;
+        in.made(at, shown);
+        References references = in.references();
+        long unfinished = references == null ? 0 : references.unfinished();
+        List<@Nullable Object[]> elements = readElements(count, in);
+        if (!form.isOrdered()) {
+            shuffle(container, elements, in);
+        }
+        boolean compares = !(container instanceof List) && references != null
+                && (references.unfinished() > unfinished || in.isSnapshot() && (form.sorting() & Sorting.OWN) != 0);
+        if (compares && references != null) {
+            references.refillAtEnd(() -> fill(container, elements));
+            fillIfPossible(container, elements);
+        } else {
+            fill(container, elements);
+        }
+        return shown;
     }
 
-    @Override
-    public @Nullable Object read(StateReader in, @Nullable Object existing) {
-        if (!in.readPresence()) {
-            return null;
-        }
-        int order = in.readByte();
-        boolean ordered = order != 0;
-        Comparator<?> own = (order & Sorting.OWN) == 0 ? null : in.nextComparator();
-        int count = in.readCount();
-        List<@Nullable Object[]> read = new ArrayList<>();
+    private List<@Nullable Object[]> readElements(int count, StateReader in) {
+        List<@Nullable Object[]> read = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             @Nullable Object[] element = new @Nullable Object[codecs.size()];
             for (int part = 0; part < element.length; part++) {
@@ -119,76 +152,124 @@ final class ContainerCodec extends StateCodec {
             }
             read.add(element);
         }
-        if (order > ORDERED) {
-            return sorted(order - ORDERED, own, existing instanceof StoredOrder ? null : existing, read);
-        }
-        Object container = existing == null || isFixed(existing) ? make(ordered, count) : existing;
-        if (!ordered) {
-            in.order(read);
-            List<@Nullable Object[]> former = new ArrayList<>();
-            for (int i = in.formerElements(); i > 0; i--) {
-                Object element = new Object();
-                former.add(new Object[] {element, element});
-            }
-            fill(container, former);
-        }
-        return fill(container, read);
+        return read;
     }
 
-    /** @param own the application's comparator, where a result is copied */
-    private Object sorted(int sorting, @Nullable Comparator<?> own, @Nullable Object existing,
-            List<@Nullable Object[]> elements) {
-        if (own == null && existing != null && Sorting.of(existing) == sorting) {
-            return fill(isFixed(existing) ? Sorting.make(type, sorting, Sorting.comparator(existing)) : existing,
-                    elements);
+    /** Gives a hash table the order that it may have in another process, if the reader asks for that. */
+    private static void shuffle(Object container, List<@Nullable Object[]> elements, StateReader in) {
+        in.order(elements);
+        List<@Nullable Object[]> former = new ArrayList<>();
+        for (int i = in.formerElements(); i > 0; i--) {
+            Object element = new Object();
+            former.add(new Object[] {element, element});
         }
-        if (sorting == Sorting.OWN
-                && (type.isAssignableFrom(LinkedHashMap.class) || type.isAssignableFrom(LinkedHashSet.class))) {
-            Object plain = fill(codecs.size() == 2 ? new LinkedHashMap<>() : new LinkedHashSet<>(), elements);
+        if (!former.isEmpty() && (container instanceof HashMap || container instanceof HashSet)) {
+            fill(container, former);
+        }
+    }
+
+    private Object unsorted(ContainerForm form, int count, @Nullable Object existing) {
+        if (existing != null && form.fits(existing)) {
+            return existing;
+        }
+        Class<?> wanted = form.classFor(type);
+        return wanted == ContainerForm.FIXED_SIZE ? Arrays.asList(new Object[count])
+                : make(wanted, form.isOrdered(), count);
+    }
+
+    /** @param own the application's comparator, where a value is copied */
+    private Object sorted(ContainerForm form, @Nullable Comparator<?> own, @Nullable Object existing) {
+        int sorting = form.sorting();
+        Class<?> wanted = form.classFor(type);
+        if (own == null && existing != null && !(existing instanceof StoredOrder) && Sorting.of(existing) == sorting) {
+            return form.fits(existing) ? existing : makeSorted(wanted, sorting, Sorting.comparator(existing));
+        }
+        if (sorting == Sorting.OWN && (type == Map.class || type == Set.class || type == Collection.class
+                || own != null && (type == SequencedMap.class || type == SequencedSet.class
+                        || type == SequencedCollection.class))) {
             // A copied result does not get the comparator, because a comparator may read the state.
-            Object kept = own == null ? StoredOrder.of(plain) : plain;
-            if (type.isInstance(kept)) {
-                return kept;
-            }
+            return codecs.size() == 2 ? new LinkedHashMap<>() : new LinkedHashSet<>();
         }
         if ((sorting & Sorting.OWN) != 0 && own == null) {
             throw new IllegalArgumentException(
                     "the comparator of a " + this + " cannot be restored: " + StoredOrder.ADVICE);
         }
-        return fill(Sorting.make(type, sorting, own), elements);
+        return makeSorted(wanted, sorting, own);
     }
 
-    private static boolean isFixed(Object container) {
-        String name = container.getClass().getName();
-        return container instanceof StoredOrder || name.startsWith("java.util.ImmutableCollections")
-                || name.startsWith("java.util.Collections$");
+    private Object makeSorted(Class<?> wanted, int sorting, @Nullable Comparator<?> own) {
+        return wanted == EnumMap.class || wanted == EnumSet.class ? make(wanted, true, 0)
+                : Sorting.make(wanted, sorting, own);
+    }
+
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the class is that of an enum
+    private Object make(Class<?> wanted, boolean ordered, int count) {
+        if (wanted == EnumMap.class || wanted == EnumSet.class) {
+            if (codecs.getFirst() instanceof EnumCodec constants) {
+                Class raw = constants.type();
+                return wanted == EnumMap.class ? new EnumMap(raw) : EnumSet.noneOf(raw);
+            }
+            return wanted == EnumMap.class ? new TreeMap<>() : new TreeSet<>();
+        }
+        if (wanted == Map.class) {
+            return ordered ? new LinkedHashMap<>() : HashMap.newHashMap(count);
+        }
+        if (wanted == Set.class || wanted == Collection.class && !ordered) {
+            return ordered ? new LinkedHashSet<>() : HashSet.newHashSet(count);
+        }
+        return wanted == List.class || wanted == ArrayList.class ? new ArrayList<>(count)
+                : Instances.make(USUAL.getOrDefault(wanted, wanted));
+    }
+
+    /** A record's constructor may copy the container before it is filled for good, so it gets what can be put in already. */
+    private static void fillIfPossible(Object container, List<@Nullable Object[]> elements) {
+        try {
+            fill(container, elements);
+        } catch (RuntimeException ignored) {
+            // An element cannot be compared until its fields are read; the container is filled again at the end.
+        }
     }
 
     @SuppressWarnings("unchecked") // the elements are of the types that the codecs are made for
-    private static Object fill(Object container, List<@Nullable Object[]> elements) {
+    private static void fill(Object container, List<@Nullable Object[]> elements) {
         if (container instanceof Map<?, ?> map) {
             map.clear();
             elements.forEach(element -> ((Map<Object, Object>) map).put(element[0], element[1]));
+        } else if (container.getClass() == ContainerForm.FIXED_SIZE) {
+            for (int i = 0; i < elements.size(); i++) {
+                ((List<Object>) container).set(i, elements.get(i)[0]);
+            }
         } else if (container instanceof Collection<?> collection) {
             collection.clear();
             elements.forEach(element -> ((Collection<Object>) collection).add(element[0]));
         }
-        return container;
-    }
-
-    private Object make(boolean ordered, int count) {
-        if (type == Map.class) {
-            return ordered ? new LinkedHashMap<>() : HashMap.newHashMap(count);
-        }
-        if (type == Set.class) {
-            return ordered ? new LinkedHashSet<>() : HashSet.newHashSet(count);
-        }
-        return Instances.make(USUAL.getOrDefault(type, type));
     }
 
     @Override
-    public boolean isImmutable() {
-        return false;
+    long hash(@Nullable Object value, Fingerprint print) {
+        boolean ordered = !print.ignoresOrder() && !(value instanceof Set) && !(value instanceof Map);
+        return value == null ? 0 : print.ofParts(value, () -> {
+            long hash = 1;
+            for (Object element : elementsOf(value)) {
+                long one = codecs.size() == 2 && element instanceof Map.Entry<?, ?> entry
+                        ? Fingerprint.next(codecs.get(0).hash(entry.getKey(), print),
+                                codecs.get(1).hash(entry.getValue(), print))
+                        : codecs.getFirst().hash(element, print);
+                hash = ordered ? Fingerprint.next(hash, one) : hash + Mixing.mix(one);
+            }
+            return hash;
+        });
+    }
+
+    @Override
+    StateCodec bind(StoredType other, Evolution evolution, String where) {
+        return new ContainerCodec(type, IntStream.range(0, codecs.size())
+                .mapToObj(at -> evolution.bind(codecs.get(at), other.part(at), where)).toList());
+    }
+
+    @Override
+    Object empty() {
+        return make(type, true, 0);
     }
 
     @Override

@@ -1,24 +1,64 @@
 package io.synod.internal.state;
 
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the objects into which stored fields are read. */
 final class Instances {
 
-    /** Holds, for each class that allows it, a way to make an object without running its constructor, as serialization does. */
+    /** Holds, for each class, a way to make an object without running its constructor, as serialization does. */
     private static final ClassValue<Optional<Constructor<?>>> BARE = new ClassValue<>() {
         @Override
         protected Optional<Constructor<?>> computeValue(Class<?> type) {
-            return hasPlainConstructor(type) || hasTransientField(type) ? Optional.empty() : bareConstructor(type);
+            // The fields of records and lambdas cannot be set.
+            return type.isRecord() || type.isHidden() ? Optional.empty() : bareConstructor(type);
+        }
+    };
+
+    /** How the objects of a class are made before their stored fields are set. */
+    private enum Making {
+        BY_CONSTRUCTOR, BARE, IMPOSSIBLE
+    }
+
+    private static final ClassValue<Making> MAKING = new ClassValue<>() {
+        @Override
+        protected Making computeValue(Class<?> type) {
+            if (Arrays.stream(type.getDeclaredConstructors()).anyMatch(one -> one.getParameterCount() == 0)) {
+                return Making.BY_CONSTRUCTOR;
+            }
+            return hasTransientField(type) || !canMakeBare(type) ? Making.IMPOSSIBLE : Making.BARE;
+        }
+    };
+
+    private static final ClassValue<Optional<Object>> MODELS = new ClassValue<>() {
+        @Override
+        protected Optional<Object> computeValue(Class<?> type) {
+            return hasPlainConstructor(type) && !Modifier.isAbstract(type.getModifiers()) ? Optional.of(make(type))
+                    : Optional.empty();
         }
     };
 
     private Instances() {}
 
     static boolean hasPlainConstructor(Class<?> type) {
-        return Arrays.stream(type.getDeclaredConstructors()).anyMatch(one -> one.getParameterCount() == 0);
+        return MAKING.get(type) == Making.BY_CONSTRUCTOR;
+    }
+
+    /** Returns whether {@link #makeToBeFilled} works for a class. */
+    static boolean canMake(Class<?> type) {
+        return MAKING.get(type) != Making.IMPOSSIBLE;
+    }
+
+    static boolean canMakeBare(Class<?> type) {
+        return BARE.get(type).isPresent();
+    }
+
+    /** Returns an object as the constructor without arguments makes it, only to be looked at; null if there is no such constructor. */
+    static @Nullable Object modelOf(Class<?> type) {
+        return MODELS.get(type).orElse(null);
     }
 
     private static boolean hasTransientField(Class<?> type) {
@@ -41,6 +81,11 @@ final class Instances {
 
     /** Makes an object for a caller that sets all fields but the transient ones. So only a class with transient fields needs a constructor. */
     static Object makeToBeFilled(Class<?> type) {
+        return MAKING.get(type) == Making.BARE ? makeBare(type) : make(type);
+    }
+
+    /** Makes an object without running a constructor, where the runtime allows that. */
+    static Object makeBare(Class<?> type) {
         Optional<Constructor<?>> bare = BARE.get(type);
         try {
             return bare.isPresent() ? bare.get().newInstance() : make(type);

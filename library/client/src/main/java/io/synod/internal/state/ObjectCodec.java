@@ -4,25 +4,42 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads objects of the application's own classes by their fields. Two references to one object become two objects. */
-final class ObjectCodec extends StateCodec {
+/** Writes and reads objects of the application's own classes by their fields. */
+final class ObjectCodec extends SharedCodec {
 
     /** This word stands before each constant in a description. */
     static final String FINAL = "final ";
 
+    /** A stored field; its field in this process is null if the class lacks it. */
+    private record Slot(StoredType.Part part, @Nullable StateField field, StateCodec codec) {}
+
+    /** The slots in the order in which they are written. Constants are the final fields of immutable types, which format 1 leaves out. */
+    private record Order(List<Slot> constants, List<Slot> others) {}
+
     private final Class<?> type;
-    private final List<StateField> fields = new ArrayList<>();
-    /** Constants are the final fields of immutable types. Format 1 leaves them out. */
-    private final List<StateField> constants = new ArrayList<>();
-    private int layout;
+    private final List<StateField> fields;
+    private final List<Slot> slots = new ArrayList<>();
+
+    /** Holds the fields that the stored version lacks. */
+    private final List<StateField> additions = new ArrayList<>();
+
+    private final AtomicReferenceArray<@Nullable Order> orders = new AtomicReferenceArray<>(2);
     private boolean asked;
 
     /** The fields are added by {@link #resolve}, since an object may hold others of its own type. */
     ObjectCodec(Class<?> type) {
+        this(type, new StoredType(StoredType.Kind.OBJECT, type.getSimpleName()), new ArrayList<>());
+    }
+
+    private ObjectCodec(Class<?> type, StoredType stored, List<StateField> fields) {
+        super(stored);
         this.type = type;
+        this.fields = fields;
     }
 
     void resolve(Shape shape, StateCodecs known) {
@@ -31,73 +48,188 @@ final class ObjectCodec extends StateCodec {
                     + " has a logger, so it needs a constructor without arguments; or make the logger static");
         }
         for (Field field : StateField.all(type)) {
-            StateField stored = StateField.of(field, shape.variables(), known);
-            if (!stored.isConstant()) {
-                fields.add(stored);
-            } else if (!known.isOfFormat1()) {
-                constants.add(stored);
+            StateField found = StateField.of(field, shape.variables(), known);
+            if (!found.isConstant() || !known.isOfFormat1()) {
+                add(found);
             }
-            layout = Shape.of(field.getGenericType(), shape.variables()).addTo(layout, field.getName());
+            stored().setLayout(
+                    Shape.of(field.getGenericType(), shape.variables()).addTo(stored().layout(), field.getName()));
         }
+    }
+
+    /** Adds a field. One that hides a field of a superclass keeps the name, and the hidden one gets a mark. */
+    void add(StateField field) {
+        long hiding = fields.stream().filter(other -> other.name().equals(field.name())).count();
+        stored().add(field.name() + "'".repeat((int) hiding), field.codec().stored(), field.isConstant());
+        fields.add(field);
+        slots.add(new Slot(stored().parts().getLast(), field, field.codec()));
+    }
+
+    /** Returns the fields that the stored version lacks. */
+    List<StateField> additions() {
+        return additions;
+    }
+
+    /**
+     * Returns whether a field is written before its object is made. Commands decide that while a type that holds itself is incomplete,
+     * so a graph, in which such a field may lead back to its object, asks again.
+     */
+    static boolean isConstant(StoredType.Part part, boolean isGraph) {
+        return part.isFinal() && (!isGraph || part.requireType().isImmutable());
+    }
+
+    private Order order(boolean isGraph) {
+        Order order = orders.get(isGraph ? 1 : 0);
+        if (order == null) {
+            order = new Order(slots.stream().filter(slot -> isConstant(slot.part, isGraph)).toList(),
+                    slots.stream().filter(slot -> !isConstant(slot.part, isGraph)).toList());
+            orders.set(isGraph ? 1 : 0, order);
+        }
+        return order;
     }
 
     @Override
-    public void write(@Nullable Object value, StateWriter out) {
-        write(value, out, false);
+    void writeNew(Object value, StateWriter out) {
+        writeFields(value, out, false);
     }
 
-    /** @param isFixed whether each process makes the object itself and never replaces it. Its constants are no part of the state then */
-    void write(@Nullable Object value, StateWriter out, boolean isFixed) {
+    /** Writes an object that each process makes itself and never replaces. Its constants are no part of the state. */
+    void writeFixed(@Nullable Object value, StateWriter out) {
         if (value == null) {
             out.writeByte(0);
-            return;
+        } else if (!out.writeReference(value)) {
+            writeFields(value, out, true);
         }
-        out.writeHead(layout, !isFixed);
+    }
+
+    private void writeFields(Object value, StateWriter out, boolean isFixed) {
+        out.writeHead(stored().layout(), !isFixed);
         if (value.getClass() != type) {
             throw new IllegalArgumentException("a " + value.getClass().getName() + " stands where a " + type.getName()
                     + " is declared; a sealed type or a record can be stored");
         }
-        out.enter();
-        if (!isFixed) {
-            constants.forEach(field -> field.write(value, out, false));
+        Order order = order(out.isGraph());
+        out.deeperInObject(() -> {
+            if (!isFixed) {
+                order.constants.forEach(slot -> write(slot, value, out, false));
+            }
+            order.others.forEach(slot -> write(slot, value, out, isFixed));
+        });
+    }
+
+    private static void write(Slot slot, Object owner, StateWriter out, boolean isOwnerFixed) {
+        if (slot.field == null) {
+            slot.codec.write(null, out);
+        } else {
+            slot.field.write(owner, slot.codec, out, isOwnerFixed);
         }
-        fields.forEach(field -> field.write(value, out, isFixed));
-        out.leave();
     }
 
     @Override
-    public @Nullable Object read(StateReader in, @Nullable Object existing) {
-        int head = in.readHead(layout);
-        if (head == 0) {
-            return null;
-        }
-        Object value = (head & StateWriter.WITH_FINALS) != 0 ? readConstants(in, existing)
-                : Objects.requireNonNullElseGet(existing, () -> Instances.make(type));
-        fields.forEach(field -> field.read(value, in));
+    @Nullable
+    String whyNeedsConstructor(Object value) {
+        return Instances.canMake(type) ? null
+                : "a " + type.getName() + " has transient fields, so it needs a constructor without arguments";
+    }
+
+    @Override
+    Object readNew(StateReader in, @Nullable Object existing) {
+        int at = in.position();
+        int head = in.readHead(stored().layout());
+        Order order = order(in.references() != null);
+        Object fitting = existing != null && existing.getClass() == type ? existing : null;
+        Object value = (head & StateWriter.WITH_FINALS) != 0 ? readConstants(order.constants, in, fitting)
+                : Objects.requireNonNullElseGet(fitting,
+                        () -> in.isTrial() ? Instances.makeBare(type) : Instances.make(type));
+        in.made(at, value);
+        in.deeper(() -> {
+            for (Slot slot : order.others) {
+                if (slot.field == null) {
+                    slot.codec.read(in, null);
+                } else {
+                    slot.field.set(value, slot.codec.read(in, in.isTrial() ? null : slot.field.get(value)));
+                }
+            }
+        });
         return value;
     }
 
     /** Returns an object with the stored constants. The constants of an existing object are not changed, because that object may be shared. */
-    private Object readConstants(StateReader in, @Nullable Object existing) {
+    private Object readConstants(List<Slot> constants, StateReader in, @Nullable Object existing) {
         @Nullable Object[] read = new Object[constants.size()];
         boolean same = true;
         for (int i = 0; i < read.length; i++) {
-            read[i] = constants.get(i).read(in);
-            same &= existing != null && Objects.equals(read[i], constants.get(i).get(existing));
+            StateField field = constants.get(i).field;
+            read[i] = constants.get(i).codec.read(in, null);
+            same &= field == null || existing != null && Objects.equals(read[i], field.get(existing));
         }
         if (same && existing != null) {
             return existing;
         }
-        Object made = Instances.makeToBeFilled(type);
+        Object made =
+                in.isTrial() && !Instances.canMake(type) ? Instances.makeBare(type) : Instances.makeToBeFilled(type);
         for (int i = 0; i < read.length; i++) {
-            constants.get(i).set(made, read[i]);
+            StateField field = constants.get(i).field;
+            if (field != null) {
+                field.set(made, read[i]);
+            }
+        }
+        if (!additions.isEmpty() && !Instances.hasPlainConstructor(type)) {
+            additions.forEach(field -> field.set(made, field.codec().empty()));
         }
         return made;
     }
 
     @Override
-    public boolean isImmutable() {
-        return false;
+    long hash(@Nullable Object value, Fingerprint print) {
+        return hash(value, print, false);
+    }
+
+    private long hash(@Nullable Object value, Fingerprint print, boolean isFixed) {
+        if (value == null || print.isRoot(value)) {
+            return value == null ? 0 : 1;
+        }
+        print.visitLater(value, () -> hashFields(value, print, isFixed));
+        long hash = 1;
+        for (Slot slot : slots) {
+            if (slot.field != null && slot.part.requireType().isImmutable() && !(isFixed && slot.part.isFinal())) {
+                hash = Fingerprint.next(hash, slot.codec.hash(slot.field.get(value), print));
+            }
+        }
+        return hash;
+    }
+
+    /** Returns the hash of all fields that are part of the state. */
+    long hashFields(Object value, Fingerprint print, boolean isFixed) {
+        long hash = 1;
+        for (Slot slot : slots) {
+            if (slot.field != null && !(isFixed && isConstant(slot.part, true))) {
+                Object held = slot.field.get(value);
+                hash = Fingerprint.next(hash,
+                        isFixed && slot.field.isFinal() && slot.codec instanceof ObjectCodec object
+                                ? object.hash(held, print, true) : slot.codec.hash(held, print));
+            }
+        }
+        return hash;
+    }
+
+    @Override
+    ObjectCodec bind(StoredType other, Evolution evolution, String where) {
+        ObjectCodec bound = new ObjectCodec(type, other, fields);
+        evolution.begin(this, bound);
+        List<List<String>> names = IntStream.range(0, fields.size())
+                .mapToObj(at -> Stream
+                        .concat(Stream.of(slots.get(at).part.name()), fields.get(at).formerNames().stream()).toList())
+                .toList();
+        int[] matches = evolution.match(type.getSimpleName(), names, other);
+        bound.additions.addAll(fields);
+        for (int at = 0; at < matches.length; at++) {
+            StateField field = matches[at] < 0 ? null : fields.get(matches[at]);
+            bound.additions.remove(field);
+            bound.slots.add(new Slot(other.parts().get(at), field, field == null ? new SkippedCodec(other.part(at))
+                    : evolution.bind(field.codec(), other.part(at), type.getSimpleName() + "." + field.name())));
+        }
+        return bound;
     }
 
     @Override
@@ -107,10 +239,15 @@ final class ObjectCodec extends StateCodec {
         }
         asked = true;
         try {
-            return type.getSimpleName()
-                    + Stream.concat(constants.stream().map(field -> FINAL + field), fields.stream()).toList();
+            return type.getSimpleName() + Stream.concat(
+                    slots.stream().filter(slot -> slot.part.isFinal()).map(slot -> FINAL + describe(slot)),
+                    slots.stream().filter(slot -> !slot.part.isFinal()).map(ObjectCodec::describe)).toList();
         } finally {
             asked = false;
         }
+    }
+
+    private static String describe(Slot slot) {
+        return slot.codec + " " + (slot.field == null ? slot.part.name() : slot.field.name());
     }
 }

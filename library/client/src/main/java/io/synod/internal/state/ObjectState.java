@@ -4,67 +4,165 @@ import java.lang.reflect.Field;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Writes and restores the state of a replicated object. Fields are stored by name, so that a later version of the class may have more. A field that
- * the class adds keeps its initial value. A stored field that the class lacks, or has with another type, is refused. Not thread-safe.
- */
+/** Writes and restores the fields of a replicated object, in this process's version or in another. Not thread-safe. */
 public final class ObjectState {
+
+    /** The fields of the object as one version stores them. */
+    public static final class Fields {
+
+        private final ObjectCodec codec;
+
+        private Fields(ObjectCodec codec) {
+            this.codec = codec;
+        }
+
+        public StoredType stored() {
+            return codec.stored();
+        }
+    }
+
+    /** What a field held when the object was new: the value itself, which knows its comparator, and its contents. */
+    private record Initial(@Nullable Object value, byte[] bytes) {}
 
     private final Object object;
     private final Map<String, StateField> fields = new LinkedHashMap<>();
-    /** Holds the description of each field in each format. */
-    private final Set<String> descriptions = new HashSet<>();
+    private final Fields own;
+    private final FormerSnapshots former;
 
-    /** @throws IllegalArgumentException if a field cannot be stored */
-    public ObjectState(Object object) {
+    /** Holds the fields whose values the object's constructor has made, and that can be restored only into those values. */
+    private final Set<Field> madeByConstructor = new HashSet<>();
+
+    private final Map<StateField, Initial> initials = new LinkedHashMap<>();
+    private final byte[] initialState;
+
+    /** @throws IllegalArgumentException if a field cannot be stored and restored */
+    public ObjectState(Object object, Declarations declared) {
         this.object = object;
-        StateCodecs codecs = new StateCodecs();
-        StateCodecs former = StateCodecs.ofFormat1();
+        this.own = new Fields(new ObjectCodec(object.getClass()));
+        this.former = new FormerSnapshots(object, fields);
+        try {
+            resolve(new StateCodecs(declared));
+            StateWriter out = StateWriter.forFirstSnapshot(madeByConstructor);
+            own.codec.writeFixed(object, out);
+            initialState = out.toByteArray();
+            requireRestorable(own, new StateReader(initialState), fingerprint(own));
+            fields.values().forEach(field -> initials.put(field, initialOf(field)));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("the state of " + object.getClass().getSimpleName()
+                    + " cannot be stored: " + e.getMessage() + ". A transient field is no part of it", e);
+        }
+    }
+
+    private void resolve(StateCodecs codecs) {
+        StateCodecs ofFormat1 = codecs.inFormat1();
         var variables = Shape.of(object.getClass(), Map.of()).variables();
         for (Field field : StateField.all(object.getClass())) {
-            try {
-                StateField known = StateField.of(field, variables, codecs);
-                descriptions.add(known.toString());
-                descriptions.add(StateField.of(field, variables, former).toString());
-                // A constant is what the application made the object with.
-                if (!known.isConstant() && fields.put(known.name(), known) != null) {
+            StateField known = StateField.of(field, variables, codecs);
+            former.allow(known, StateField.of(field, variables, ofFormat1));
+            // A constant is what the application made the object with.
+            if (!known.isConstant()) {
+                if (fields.put(known.name(), known) != null) {
                     throw new IllegalArgumentException("two fields are named " + known.name());
                 }
-            } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException("the state of " + object.getClass().getSimpleName()
-                        + " cannot be stored: " + e.getMessage() + ". A transient field is no part of it", e);
+                own.codec.add(known);
             }
         }
     }
 
-    /** Writes the whole state. */
-    public void save(StateWriter out) {
-        var unused = out.keepSorting();
-        out.writeNumber(fields.size());
-        fields.forEach((name, field) -> {
-            out.writeText(name);
-            out.writeText(field.toString());
-            field.write(object, out, true);
-        });
-        out.end();
+    private Initial initialOf(StateField field) {
+        StateWriter out = StateWriter.forSnapshot(madeByConstructor, false);
+        // A field may lead back to the object, whose other fields are not meant.
+        out.writeByte(StateWriter.PRESENT);
+        out.remember(object, 0);
+        field.write(object, field.codec(), out, true);
+        return new Initial(field.get(object), out.toByteArray());
     }
 
-    /** Takes over a state. */
-    public void restore(StateReader in) {
-        long count = in.readNumber();
-        for (long i = 0; i < count; i++) {
-            String name = in.readText();
-            String description = in.readText();
-            StateField field = fields.get(name);
-            if (field == null || !descriptions.contains(description)) {
-                throw new IllegalArgumentException("the snapshot has '" + description + "', and "
-                        + object.getClass().getSimpleName() + " has "
-                        + (field == null ? "no such field" : "'" + field + "'"));
-            }
-            field.read(object, in);
-        }
+    /** Returns the fields as this process's code has them. */
+    public Fields own() {
+        return own;
+    }
+
+    /**
+     * Returns the fields as another version has them.
+     *
+     * @throws IllegalArgumentException if a field has changed its type
+     */
+    public Fields bind(StoredType stored, Evolution evolution) {
+        return new Fields(own.codec.bind(stored, evolution, object.getClass().getSimpleName()));
+    }
+
+    /**
+     * Returns the state without what a version lacks.
+     *
+     * @param isLenient whether constants and cases that the version lacks are written. Only this process can read them then
+     * @throws IllegalArgumentException if the state cannot be stored
+     */
+    public byte[] save(Fields version, boolean isLenient) {
+        StateWriter out = StateWriter.forSnapshot(madeByConstructor, isLenient);
+        version.codec.writeFixed(object, out);
+        return out.toByteArray();
+    }
+
+    /** Takes over a state. The fields that its version lacks get their initial values. */
+    public void restore(Fields version, StateReader in) {
+        reset();
+        readInto(object, version, in.asSnapshot());
+    }
+
+    /** Puts the object back into the state that it had when it was new. */
+    public void reset() {
+        initials.forEach((field, initial) -> field.set(object, initial.value));
+        readInto(object, own, new StateReader(initialState).asSnapshot());
+    }
+
+    private static void readInto(Object target, Fields version, StateReader in) {
+        version.codec.read(in, target);
         in.end();
+    }
+
+    /** Gives the object's own fields that a version lacks their initial values again. */
+    public void resetAdditions(Fields version) {
+        for (StateField field : version.codec.additions()) {
+            Initial initial = Objects.requireNonNull(initials.get(field));
+            StateReader in = new StateReader(initial.bytes).asSnapshot();
+            in.readByte();
+            in.made(0, object);
+            field.set(object, field.codec().read(in, initial.value));
+            in.end();
+        }
+    }
+
+    /** Returns a hash of the state that is the same at all copies that agree, whichever code they run. */
+    public long fingerprint(Fields version) {
+        return Fingerprint.ofState(version.codec, object);
+    }
+
+    /**
+     * Reads a state into objects of their own, to see that it comes back as it was. Any thread may call it.
+     *
+     * @param fingerprint that of the state that was saved
+     * @throws IllegalArgumentException if it does not
+     */
+    public void requireRestorable(Fields version, StateReader in, long fingerprint) {
+        if (!Instances.canMakeBare(object.getClass())) {
+            return;
+        }
+        Object trial = Instances.makeBare(object.getClass());
+        readInto(trial, version, in.asTrial());
+        if (Fingerprint.ofState(version.codec, trial) != fingerprint) {
+            throw new IllegalArgumentException(
+                    "the state does not come back as it was: a record's constructor or a codec changes"
+                            + " what it is given, or an element of a set or a key of a map was changed while it was in there");
+        }
+    }
+
+    /** Returns what reads and writes the snapshots of formats 1 and 2. */
+    public FormerSnapshots former() {
+        return former;
     }
 }

@@ -4,64 +4,91 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes and reads records by their components. */
-final class RecordCodec extends StateCodec {
+final class RecordCodec extends SharedCodec {
+
+    /** A component of this process's record, with its name and its former names. */
+    private record Component(Method accessor, List<String> names, StateCodec codec) {}
+
+    /** A stored component; its index in this process's record is -1 if that record lacks it. */
+    private record Slot(int index, StateCodec codec) {}
 
     private final Class<?> type;
-    private final List<Method> accessors = new ArrayList<>();
-    private final List<StateCodec> codecs = new ArrayList<>();
     private final Constructor<?> constructor;
-    private int layout;
+    private final List<Component> components;
+    private final List<Slot> slots = new ArrayList<>();
+
+    /** Holds the indexes of the components that the stored version lacks. */
+    private final List<Integer> additions = new ArrayList<>();
+
     private boolean asked;
 
     /** The parts are added by {@link #resolve}, since a record may have one of its own type. */
     RecordCodec(Class<?> type) {
+        this(type, new StoredType(StoredType.Kind.RECORD, type.getSimpleName()), new ArrayList<>());
+    }
+
+    private RecordCodec(Class<?> type, StoredType stored, List<Component> components) {
+        super(stored);
         this.type = type;
-        RecordComponent[] components = type.getRecordComponents();
-        Class<?>[] types = new Class<?>[components.length];
-        for (int i = 0; i < components.length; i++) {
-            types[i] = components[i].getType();
-            Method accessor = components[i].getAccessor();
-            accessor.setAccessible(true);
-            accessors.add(accessor);
-        }
+        this.components = components;
         try {
-            constructor = type.getDeclaredConstructor(types);
-            constructor.setAccessible(true);
+            constructor = type.getDeclaredConstructor(
+                    Arrays.stream(type.getRecordComponents()).map(RecordComponent::getType).toArray(Class<?>[]::new));
         } catch (NoSuchMethodException e) {
             throw new IllegalStateException("a record has its canonical constructor: " + type, e);
+        }
+        if (!constructor.trySetAccessible()) {
+            throw new IllegalArgumentException(
+                    type.getName() + " cannot be made: its module does not open its package");
         }
     }
 
     void resolve(Shape shape, StateCodecs known) {
-        Map<java.lang.reflect.TypeVariable<?>, Shape> variables = shape.variables();
+        Map<TypeVariable<?>, Shape> variables = shape.variables();
         for (RecordComponent component : type.getRecordComponents()) {
             Shape part = Shape.of(component.getGenericType(), variables);
-            codecs.add(known.of(part, type.getSimpleName() + "." + component.getName()));
-            layout = part.addTo(layout, component.getName());
+            StateCodec codec = known.of(part, type.getSimpleName() + "." + component.getName());
+            Method accessor = component.getAccessor();
+            accessor.setAccessible(true);
+            slots.add(new Slot(components.size(), codec));
+            components.add(new Component(accessor, known.declared().namesOf(component.getName(), component), codec));
+            stored().add(component.getName(), codec.stored(), false);
+            stored().setLayout(part.addTo(stored().layout(), component.getName()));
         }
     }
 
+    /** A record cannot be made before its parts, so a reference to it follows only after its end. */
     @Override
     public void write(@Nullable Object value, StateWriter out) {
         if (value == null) {
             out.writeByte(0);
-            return;
+        } else if (!out.writeReferenceIfKnown(value)) {
+            int at = out.length();
+            writeNew(value, out);
+            out.remember(value, at);
         }
-        out.writeHead(layout, true);
-        out.enter();
-        for (int i = 0; i < accessors.size(); i++) {
-            codecs.get(i).write(get(accessors.get(i), value), out);
-        }
-        out.leave();
     }
 
-    private static @Nullable Object get(Method accessor, Object value) {
+    @Override
+    void writeNew(Object value, StateWriter out) {
+        out.writeHead(stored().layout(), true);
+        out.deeper(() -> slots.forEach(slot -> slot.codec.write(get(slot, value), out)));
+    }
+
+    private @Nullable Object get(Slot slot, Object value) {
+        if (slot.index < 0) {
+            return null;
+        }
+        Method accessor = components.get(slot.index).accessor;
         try {
             return accessor.invoke(value);
         } catch (IllegalAccessException e) {
@@ -72,13 +99,19 @@ final class RecordCodec extends StateCodec {
     }
 
     @Override
-    public @Nullable Object read(StateReader in, @Nullable Object existing) {
-        if (in.readHead(layout) == 0) {
-            return null;
-        }
-        @Nullable Object[] parts = new Object[codecs.size()];
-        for (int i = 0; i < parts.length; i++) {
-            parts[i] = codecs.get(i).read(in, null);
+    Object readNew(StateReader in, @Nullable Object existing) {
+        in.readHead(stored().layout());
+        @Nullable Object[] parts = new Object[components.size()];
+        in.deeper(() -> {
+            for (Slot slot : slots) {
+                Object part = slot.codec.read(in, null);
+                if (slot.index >= 0) {
+                    parts[slot.index] = part;
+                }
+            }
+        });
+        for (int index : additions) {
+            parts[index] = components.get(index).codec.empty();
         }
         try {
             return constructor.newInstance(parts);
@@ -90,18 +123,32 @@ final class RecordCodec extends StateCodec {
         }
     }
 
-    /** A record is immutable if all of its components are. A component of the record's own type does not change the answer. */
     @Override
-    public synchronized boolean isImmutable() {
-        if (asked) {
-            return true;
+    long hash(@Nullable Object value, Fingerprint print) {
+        return value == null ? 0 : print.ofParts(value, () -> {
+            long hash = 1;
+            for (Slot slot : slots) {
+                hash = Fingerprint.next(hash, slot.codec.hash(get(slot, value), print));
+            }
+            return hash;
+        });
+    }
+
+    @Override
+    StateCodec bind(StoredType other, Evolution evolution, String where) {
+        RecordCodec bound = new RecordCodec(type, other, components);
+        evolution.begin(this, bound);
+        int[] matches =
+                evolution.match(type.getSimpleName(), components.stream().map(Component::names).toList(), other);
+        IntStream.range(0, components.size()).forEach(bound.additions::add);
+        for (int at = 0; at < matches.length; at++) {
+            int index = matches[at];
+            bound.additions.remove(Integer.valueOf(index));
+            bound.slots.add(new Slot(index, index < 0 ? new SkippedCodec(other.part(at))
+                    : evolution.bind(components.get(index).codec, other.part(at),
+                            type.getSimpleName() + "." + components.get(index).names.getFirst())));
         }
-        asked = true;
-        try {
-            return codecs.stream().allMatch(StateCodec::isImmutable);
-        } finally {
-            asked = false;
-        }
+        return bound;
     }
 
     @Override
@@ -111,7 +158,7 @@ final class RecordCodec extends StateCodec {
         }
         asked = true;
         try {
-            return type.getSimpleName() + codecs.stream().map(StateCodec::description).toList();
+            return type.getSimpleName() + slots.stream().map(slot -> slot.codec.description()).toList();
         } finally {
             asked = false;
         }

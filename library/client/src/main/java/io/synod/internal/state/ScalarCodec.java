@@ -1,5 +1,7 @@
 package io.synod.internal.state;
 
+import io.synod.protocol.Mixing;
+import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
@@ -17,18 +19,32 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.BitSet;
 import java.util.Currency;
+import java.util.Date;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads values without parts: numbers, texts, times, and arrays of bytes. */
-final class ScalarCodec extends StateCodec {
+/** Writes and reads values without parts: numbers, texts, times, arrays of bytes, and other values of the JDK. */
+@SuppressWarnings("JavaUtilDate") // applications have such fields
+final class ScalarCodec extends SharedCodec {
 
     private static final Map<Class<?>, ScalarCodec> ALL = new HashMap<>();
+    private static final Map<String, ScalarCodec> BY_NAME = new HashMap<>();
+    private static final Set<Class<?>> CHANGEABLE = Set.of(byte[].class, Date.class, BitSet.class, StringBuilder.class,
+            AtomicInteger.class, AtomicLong.class, AtomicBoolean.class);
 
     static {
         add(boolean.class, Boolean.class, (out, value) -> out.writeByte(value ? 1 : 0), in -> in.readByte() != 0);
@@ -86,17 +102,38 @@ final class ScalarCodec extends StateCodec {
         addAsText(Period.class, Period::parse);
         addAsText(URI.class, URI::create);
         addAsText(Currency.class, Currency::getInstance);
+        add(null, Locale.class, (out, value) -> out.writeText(value.toLanguageTag()),
+                in -> Locale.forLanguageTag(in.readText()));
+        add(null, Date.class, (out, value) -> out.writeNumber(value.getTime()), in -> new Date(in.readNumber()));
+        add(null, BitSet.class, (out, value) -> out.writeBytes(value.toByteArray()),
+                in -> BitSet.valueOf(in.readBytes()));
+        addAsText(StringBuilder.class, StringBuilder::new);
+        addAsText(AtomicInteger.class, text -> new AtomicInteger(Integer.parseInt(text)));
+        addAsText(AtomicLong.class, text -> new AtomicLong(Long.parseLong(text)));
+        addAsText(AtomicBoolean.class, text -> new AtomicBoolean(text.equals("true")));
+        add(null, OptionalInt.class, (out, value) -> writeOptional(value.isPresent(), value.orElse(0), out),
+                in -> in.readPresence() ? OptionalInt.of((int) in.readNumber()) : OptionalInt.empty());
+        add(null, OptionalLong.class, (out, value) -> writeOptional(value.isPresent(), value.orElse(0), out),
+                in -> in.readPresence() ? OptionalLong.of(in.readNumber()) : OptionalLong.empty());
+        add(null, OptionalDouble.class,
+                (out, value) -> writeOptional(value.isPresent(), Double.doubleToRawLongBits(value.orElse(0)), out),
+                in -> in.readPresence() ? OptionalDouble.of(Double.longBitsToDouble(in.readNumber()))
+                        : OptionalDouble.empty());
+        ALL.forEach((type, codec) -> BY_NAME.put(type.getSimpleName(), codec));
     }
 
     private final Class<?> type;
     private final boolean primitive;
+    private final boolean isImmutable;
     private final BiConsumer<StateWriter, Object> writer;
     private final Function<StateReader, Object> reader;
 
     private ScalarCodec(
             Class<?> type, boolean primitive, BiConsumer<StateWriter, Object> writer,
             Function<StateReader, Object> reader) {
+        super(new StoredType(StoredType.Kind.SCALAR, type.getSimpleName()));
         this.type = type;
+        this.isImmutable = !CHANGEABLE.contains(type);
         this.primitive = primitive;
         this.writer = writer;
         this.reader = reader;
@@ -112,6 +149,13 @@ final class ScalarCodec extends StateCodec {
         }
     }
 
+    private static void writeOptional(boolean isPresent, long number, StateWriter out) {
+        out.writeByte(isPresent ? 1 : 0);
+        if (isPresent) {
+            out.writeNumber(number);
+        }
+    }
+
     /** Adds a type whose {@code toString} writes a standard form. */
     private static <T> void addAsText(Class<T> type, Function<String, T> parser) {
         add(null, type, (out, value) -> out.writeText(value.toString()), in -> parser.apply(in.readText()));
@@ -122,21 +166,88 @@ final class ScalarCodec extends StateCodec {
         return ALL.get(type);
     }
 
+    /**
+     * Returns the codec of a stored scalar.
+     *
+     * @throws IllegalArgumentException if this library has none
+     */
+    static ScalarCodec named(String name) {
+        ScalarCodec codec = BY_NAME.get(name);
+        if (codec == null) {
+            throw new IllegalArgumentException("a " + name + " was stored by a later version of this library");
+        }
+        return codec;
+    }
+
+    boolean isImmutableScalar() {
+        return isImmutable;
+    }
+
     @Override
     public void write(@Nullable Object value, StateWriter out) {
-        if ((primitive || out.writePresence(value)) && value != null) {
+        if (!isImmutable) {
+            super.write(value, out);
+        } else if ((primitive || out.writePresence(value)) && value != null) {
             writer.accept(out, value);
         }
     }
 
     @Override
+    void writeNew(Object value, StateWriter out) {
+        out.writeByte(StateWriter.PRESENT);
+        writer.accept(out, value);
+    }
+
+    @Override
     public @Nullable Object read(StateReader in, @Nullable Object existing) {
+        if (!isImmutable) {
+            return super.read(in, null);
+        }
         return primitive || in.readPresence() ? reader.apply(in) : null;
     }
 
     @Override
-    public boolean isImmutable() {
-        return type != byte[].class;
+    Object readNew(StateReader in, @Nullable Object existing) {
+        in.readByte();
+        return reader.apply(in);
+    }
+
+    /** Reads what follows the byte which says that a value is there. */
+    void readBody(StateReader in) {
+        var unused = reader.apply(in);
+    }
+
+    @Override
+    public @Nullable Object copy(@Nullable Object value) {
+        return value instanceof byte[] bytes ? bytes.clone() : super.copy(value);
+    }
+
+    @Override
+    long hash(@Nullable Object value, Fingerprint print) {
+        if (value == null) {
+            return 0;
+        }
+        // Java specifies the hash codes of texts and of the boxes of primitives.
+        if (primitive || value instanceof String || value instanceof Integer) {
+            return Mixing.mix(value instanceof Long number ? number : value.hashCode());
+        }
+        if (value instanceof byte[] bytes) {
+            return Fingerprint.of(bytes);
+        }
+        StateWriter out = StateWriter.forCopy();
+        writer.accept(out, value);
+        return Fingerprint.of(out.toByteArray());
+    }
+
+    @Override
+    StateCodec bind(StoredType other, Evolution evolution, String where) {
+        return this;
+    }
+
+    @Override
+    @Nullable
+    Object empty() {
+        return primitive ? Array.get(Array.newInstance(type, 1), 0) : null;
     }
 
     @Override

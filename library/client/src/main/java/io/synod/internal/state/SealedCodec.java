@@ -1,8 +1,12 @@
 package io.synod.internal.state;
 
-import java.util.LinkedHashMap;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes and reads values of a sealed type, each with the simple name of its class. */
@@ -11,22 +15,61 @@ final class SealedCodec extends StateCodec {
     /** This mark follows the name of a class that a reader of format 1 would misread, so that such a reader stops instead. */
     private static final String WITH_FINALS = "+";
 
-    private final Class<?> type;
-    private final Map<Class<?>, StateCodec> codecs = new LinkedHashMap<>();
-    private final Map<Class<?>, String> names = new ConcurrentHashMap<>();
-    private boolean asked;
+    /**
+     * A class that the type permits, or the sealed class itself.
+     *
+     * @param names its name and its former names
+     * @param storedAt its index among the stored cases; -1 if the stored version lacks it
+     */
+    private record Case(Class<?> type, List<String> names, StateCodec codec, int storedAt) {}
 
+    private final Class<?> type;
+    private final List<Case> cases = new ArrayList<>();
+    private final Map<Class<?>, String> written = new ConcurrentHashMap<>();
+
+    /** The cases are added by {@link #resolve}, since one of them may hold this type. */
     SealedCodec(Class<?> type) {
+        this(type, new StoredType(StoredType.Kind.SEALED, type.getSimpleName()));
+    }
+
+    private SealedCodec(Class<?> type, StoredType stored) {
+        super(stored);
         this.type = type;
     }
 
     void resolve(Shape shape, StateCodecs known) {
         for (Class<?> permitted : type.getPermittedSubclasses()) {
             Shape one = new Shape(permitted,
-                    permitted.getTypeParameters().length == shape.arguments().size() ? shape.arguments()
-                            : java.util.List.of());
-            codecs.put(permitted, known.of(one, permitted.getSimpleName()));
+                    permitted.getTypeParameters().length == shape.arguments().size() ? shape.arguments() : List.of());
+            add(permitted, known.of(one, permitted.getSimpleName()), known);
         }
+        if (!type.isInterface() && !Modifier.isAbstract(type.getModifiers())) {
+            ObjectCodec itself = new ObjectCodec(type);
+            itself.resolve(shape, known);
+            add(type, itself, known);
+        }
+    }
+
+    private void add(Class<?> kind, StateCodec codec, StateCodecs known) {
+        String name = kind.getSimpleName();
+        if (cases.stream().anyMatch(other -> other.type.getSimpleName().equals(name))) {
+            throw new IllegalArgumentException(type.getSimpleName() + " permits two classes named " + name);
+        }
+        cases.add(new Case(kind, known.declared().namesOf(name, kind), codec, cases.size()));
+        stored().add(name, codec.stored(), false);
+    }
+
+    private Case caseOf(Object value) {
+        for (Case one : cases) {
+            if (one.type.isInstance(value)) {
+                return one;
+            }
+        }
+        throw new IllegalArgumentException("a " + value.getClass().getName() + " is no " + type.getSimpleName());
+    }
+
+    private String nameOf(Case one) {
+        return one.storedAt < 0 ? one.names.getFirst() : stored().parts().get(one.storedAt).name();
     }
 
     @Override
@@ -34,15 +77,13 @@ final class SealedCodec extends StateCodec {
         if (!out.writePresence(value) || value == null) {
             return;
         }
-        for (Map.Entry<Class<?>, StateCodec> codec : codecs.entrySet()) {
-            if (codec.getKey().isInstance(value)) {
-                out.writeText(names.computeIfAbsent(codec.getKey(), kind -> kind.getSimpleName()
-                        + (codec.getValue().description().contains(ObjectCodec.FINAL) ? WITH_FINALS : "")));
-                codec.getValue().write(value, out);
-                return;
-            }
+        Case one = caseOf(value);
+        if (one.storedAt < 0) {
+            out.requireLenient(type.getSimpleName() + "." + nameOf(one));
         }
-        throw new IllegalArgumentException("a " + value.getClass().getName() + " is no " + type.getSimpleName());
+        out.writeText(written.computeIfAbsent(one.type,
+                kind -> nameOf(one) + (one.codec.description().contains(ObjectCodec.FINAL) ? WITH_FINALS : "")));
+        out.deeper(() -> one.codec.write(value, out));
     }
 
     @Override
@@ -51,25 +92,48 @@ final class SealedCodec extends StateCodec {
             return null;
         }
         String name = in.readText().replace(WITH_FINALS, "");
-        for (Map.Entry<Class<?>, StateCodec> codec : codecs.entrySet()) {
-            if (codec.getKey().getSimpleName().equals(name)) {
-                return codec.getValue().read(in, null);
+        for (Case one : cases) {
+            if (nameOf(one).equals(name)) {
+                return one.codec.read(in, null);
             }
         }
-        throw new IllegalArgumentException("there is no " + name + " among the kinds of " + type.getSimpleName());
+        throw unknown(name, type.getSimpleName());
+    }
+
+    /** Reads the name of a case, and returns its index in a stored type. */
+    static int readCase(StoredType type, StateReader in) {
+        String name = in.readText().replace(WITH_FINALS, "");
+        return IntStream.range(0, type.parts().size()).filter(at -> type.parts().get(at).name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> unknown(name, type.name()));
+    }
+
+    private static IllegalArgumentException unknown(String name, String type) {
+        return new IllegalArgumentException("there is no " + name + " among the kinds of " + type);
     }
 
     @Override
-    public synchronized boolean isImmutable() {
-        if (asked) {
-            return true;
+    long hash(@Nullable Object value, Fingerprint print) {
+        if (value == null) {
+            return 0;
         }
-        asked = true;
-        try {
-            return codecs.values().stream().allMatch(StateCodec::isImmutable);
-        } finally {
-            asked = false;
+        Case one = caseOf(value);
+        return Fingerprint.next(nameOf(one).hashCode(), one.codec.hash(value, print));
+    }
+
+    @Override
+    StateCodec bind(StoredType other, Evolution evolution, String where) {
+        SealedCodec bound = new SealedCodec(type, other);
+        evolution.begin(this, bound);
+        List<Integer> matches =
+                Arrays.stream(evolution.match(type.getSimpleName(), cases.stream().map(Case::names).toList(), other))
+                        .boxed().toList();
+        for (Case one : cases) {
+            int at = matches.indexOf(one.storedAt);
+            bound.cases.add(new Case(one.type, one.names,
+                    at < 0 ? one.codec : evolution.bind(one.codec, other.part(at), one.names.getFirst()), at));
         }
+        return bound;
     }
 
     @Override

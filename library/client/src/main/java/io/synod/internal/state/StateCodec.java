@@ -5,7 +5,16 @@ import org.jspecify.annotations.Nullable;
 /** Writes and reads values of one type. Thread-safe. */
 public abstract class StateCodec {
 
-    StateCodec() {}
+    private final StoredType stored;
+
+    StateCodec(StoredType stored) {
+        this.stored = stored;
+    }
+
+    /** Returns how the values are stored. */
+    public final StoredType stored() {
+        return stored;
+    }
 
     /**
      * Writes a value.
@@ -21,23 +30,42 @@ public abstract class StateCodec {
      */
     public abstract @Nullable Object read(StateReader in, @Nullable Object existing);
 
-    /** Returns whether values of this type are immutable, so that they may be handed on without a copy. */
-    public abstract boolean isImmutable();
+    /** Returns the hash of what is stored of a value. */
+    abstract long hash(@Nullable Object value, Fingerprint print);
+
+    /** Returns this codec for a stored type of the same kind. Only {@link Evolution#bind} calls it. */
+    abstract StateCodec bind(StoredType other, Evolution evolution, String where);
+
+    /** Returns the value of a new component or field that nothing initializes: zero, false, empty or null. */
+    @Nullable
+    Object empty() {
+        return null;
+    }
+
+    /** Returns why a value can be restored only into one that a constructor has made; null if it can be restored anywhere. */
+    @Nullable
+    String whyNeedsConstructor(Object value) {
+        return null;
+    }
 
     /** Returns the type as one would write it, with the parts of the application's own types. The text changes whenever those parts change. */
     public abstract String description();
 
-    /** Returns the value, or a copy of one that somebody could change. */
-    public final @Nullable Object copy(@Nullable Object value) {
-        if (value == null || isImmutable()) {
+    /**
+     * Returns the value, or a copy of one that somebody could change.
+     *
+     * @throws IllegalArgumentException if the value holds something that cannot be stored
+     */
+    public @Nullable Object copy(@Nullable Object value) {
+        if (value == null || stored.isImmutable()) {
             return value;
         }
-        StateWriter out = new StateWriter();
-        var comparators = out.keepSorting();
+        StateWriter out = StateWriter.forCopy();
         write(value, out);
-        StateReader in = new StateReader(out.toByteArray());
-        in.useComparators(comparators);
-        return read(in, null);
+        StateReader in = StateReader.ofCopy(out);
+        Object copy = read(in, null);
+        in.end();
+        return copy;
     }
 
     @Override

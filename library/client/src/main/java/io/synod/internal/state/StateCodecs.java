@@ -16,24 +16,27 @@ public final class StateCodecs {
     private final Map<Shape, StateCodec> known = new HashMap<>();
     private Map<TypeVariable<?>, Shape> variables = Map.of();
     private boolean isOfFormat1;
+    private final Declarations declared;
 
-    /** Returns codecs that describe types as format 1 does, to recognize what was stored in that format. The usual codecs read both formats. */
-    public static StateCodecs ofFormat1() {
-        StateCodecs codecs = new StateCodecs();
-        codecs.isOfFormat1 = true;
-        return codecs;
+    StateCodecs(Declarations declared) {
+        this.declared = declared;
+    }
+
+    Declarations declared() {
+        return declared;
     }
 
     /** Returns codecs for the methods of an interface, whose types may have variables that the interface binds. */
-    public static StateCodecs forMethodsOf(Class<?> type) {
-        StateCodecs codecs = new StateCodecs();
+    public static StateCodecs forMethodsOf(Class<?> type, Declarations declared) {
+        StateCodecs codecs = new StateCodecs(declared);
         codecs.variables = Shape.of(type, Map.of()).variables();
         return codecs;
     }
 
-    /** As {@link #ofFormat1}, with the same type variables as these codecs. */
+    /** Returns codecs that describe types as format 1 does, to recognize what was stored in that format. The usual codecs read both formats. */
     public StateCodecs inFormat1() {
-        StateCodecs codecs = ofFormat1();
+        StateCodecs codecs = new StateCodecs(declared);
+        codecs.isOfFormat1 = true;
         codecs.variables = variables;
         return codecs;
     }
@@ -68,12 +71,16 @@ public final class StateCodecs {
 
     private StateCodec make(Shape shape, String where) {
         Class<?> type = shape.type();
+        Declarations.OwnCodec own = declared.codecs().get(type);
+        if (own != null) {
+            return new CustomCodec(type, own);
+        }
         @Nullable StateCodec scalar = ScalarCodec.of(type);
         if (scalar != null) {
             return scalar;
         }
         if (type.isEnum()) {
-            return new EnumCodec(type);
+            return EnumCodec.of(type, declared);
         }
         if (type.isArray()) {
             return new ArrayCodec(type.componentType(), of(shape.argument(0), where));
@@ -108,7 +115,14 @@ public final class StateCodecs {
                 && !type.getName().startsWith("java.") && !type.getName().startsWith("javax.");
         if (!plain) {
             throw new IllegalArgumentException(where + ": there is no way to store a " + type.getName()
-                    + "; numbers, texts, times, enums, records, sealed types, collections and plain classes can be stored");
+                    + "; numbers, texts, times, enums, records, sealed types, collections and plain classes can be stored,"
+                    + " and other types by a codec that @StoredBy names");
+        }
+        if (type.getSuperclass() != Object.class && type.getSuperclass() != null
+                && (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type))) {
+            throw new IllegalArgumentException(
+                    where + ": " + type.getName() + " is a collection of its own kind; declare it by its interface,"
+                            + " or name a codec for it by @StoredBy");
         }
         ObjectCodec codec = new ObjectCodec(type);
         known.put(shape, codec);

@@ -20,10 +20,14 @@ final class StateField {
 
     private final Field field;
     private final StateCodec codec;
+    private final List<String> formerNames;
+    private final boolean isConstant;
 
-    private StateField(Field field, StateCodec codec) {
+    private StateField(Field field, StateCodec codec, List<String> formerNames) {
         this.field = field;
         this.codec = codec;
+        this.formerNames = formerNames;
+        this.isConstant = isFinal() && codec.stored().isImmutableSoFar();
     }
 
     /** Returns the fields of a class and its superclasses that may belong to the state, sorted by name. */
@@ -68,7 +72,7 @@ final class StateField {
             throw new IllegalArgumentException(nameOf(field) + " cannot be read: its module does not open its package",
                     e);
         }
-        return new StateField(field, codec);
+        return new StateField(field, codec, known.declared().formerNames().apply(field));
     }
 
     private static String nameOf(Field field) {
@@ -77,23 +81,62 @@ final class StateField {
 
     /** Returns whether the field never changes once its object is made. */
     boolean isConstant() {
-        return Modifier.isFinal(field.getModifiers()) && codec.isImmutable();
+        return isConstant;
     }
 
     String name() {
         return field.getName();
     }
 
-    /** @param isOwnerFixed whether only final fields lead from the replicated object to the owner */
-    void write(Object owner, StateWriter out, boolean isOwnerFixed) {
+    Field field() {
+        return field;
+    }
+
+    List<String> formerNames() {
+        return formerNames;
+    }
+
+    /** Returns the codec of this process's version. */
+    StateCodec codec() {
+        return codec;
+    }
+
+    boolean isFinal() {
+        return Modifier.isFinal(field.getModifiers());
+    }
+
+    /** Returns whether the owner's constructor without arguments puts a value of the same kind into the field. */
+    boolean isMadeWithOwner(Object value) {
+        Object model = Instances.modelOf(field.getDeclaringClass());
+        Object made = model == null ? null : get(model);
+        return made != null && made.getClass() == value.getClass() && Sorting.of(made) == Sorting.of(value);
+    }
+
+    /**
+     * @param version the field's codec in the version that is written
+     * @param isOwnerFixed whether only final fields lead from the replicated object to the owner
+     */
+    void write(Object owner, StateCodec version, StateWriter out, boolean isOwnerFixed) {
+        out.beginField(this);
         try {
-            if (isOwnerFixed && Modifier.isFinal(field.getModifiers()) && codec instanceof ObjectCodec object) {
-                object.write(get(owner), out, true);
+            if (isOwnerFixed && isFinal() && version instanceof ObjectCodec object) {
+                object.writeFixed(get(owner), out);
             } else {
-                codec.write(get(owner), out);
+                version.write(get(owner), out);
             }
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(nameOf(field) + ": " + e.getMessage(), e);
+            // Only the innermost field is named, since a chain may be long.
+            throw e instanceof InFieldException || e instanceof NotStoredException ? e
+                    : new InFieldException(nameOf(field), e);
+        }
+    }
+
+    private static final class InFieldException extends IllegalArgumentException {
+
+        private static final long serialVersionUID = 1L;
+
+        InFieldException(String field, IllegalArgumentException cause) {
+            super(field + ": " + cause.getMessage(), cause);
         }
     }
 
@@ -106,18 +149,9 @@ final class StateField {
         }
     }
 
-    void read(Object owner, StateReader in) {
-        set(owner, codec.read(in, get(owner)));
-    }
-
-    @Nullable
-    Object read(StateReader in) {
-        return codec.read(in, null);
-    }
-
     @SuppressWarnings("ReferenceEquality") // a collection that was filled again stays where it is, also in a final field
     void set(Object owner, @Nullable Object value) {
-        if (value != get(owner)) {
+        if (field.getType().isPrimitive() || value != get(owner)) {
             try {
                 field.set(owner, value);
             } catch (IllegalAccessException e) {

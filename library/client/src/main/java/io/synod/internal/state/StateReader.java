@@ -14,12 +14,21 @@ public final class StateReader {
 
     private static final int FORMER_BITS = 9;
 
+    /** Puts each element after those before it. */
+    @SuppressWarnings("UnusedVariable") // no element is looked at
+    private static final Comparator<Object> IN_STORED_ORDER = (one, other) -> 1;
+
     private final byte[] bytes;
     private final int end;
     private final @Nullable Random order;
     private int at;
     private long layouts;
     private @Nullable Queue<Comparator<?>> comparators;
+    private final int start;
+    private final Nesting nesting = new Nesting(Integer.MAX_VALUE);
+    private @Nullable References references;
+    private boolean isSnapshot;
+    private boolean isTrial;
 
     public StateReader(byte[] bytes, int offset, int length) {
         this(bytes, offset, length, null);
@@ -28,6 +37,7 @@ public final class StateReader {
     private StateReader(byte[] bytes, int offset, int length, @Nullable Random order) {
         this.bytes = bytes;
         this.at = offset;
+        this.start = offset;
         this.end = offset + length;
         this.order = order;
     }
@@ -39,6 +49,73 @@ public final class StateReader {
     /** Returns a reader that fills unordered sets and maps in an order drawn from {@code order}, as another process may have them. */
     public static StateReader shuffling(byte[] bytes, Random order) {
         return new StateReader(bytes, 0, bytes.length, order);
+    }
+
+    /** Returns a reader of what a writer {@linkplain StateWriter#forCopy for copies} has written. */
+    static StateReader ofCopy(StateWriter out) {
+        StateReader in = new StateReader(out.toByteArray());
+        in.references = new References();
+        in.comparators = out.comparators();
+        return in;
+    }
+
+    /** Returns a reader of the remaining bytes, which are the fields of a snapshot. */
+    StateReader asSnapshot() {
+        StateReader in = new StateReader(bytes, at, end - at, order);
+        in.references = new References();
+        in.isSnapshot = true;
+        return in;
+    }
+
+    /** As {@link #asSnapshot}, for values that are only looked at. They may lack what a constructor gives them. */
+    StateReader asTrial() {
+        StateReader in = asSnapshot();
+        in.isTrial = true;
+        return in;
+    }
+
+    boolean isSnapshot() {
+        return isSnapshot;
+    }
+
+    boolean isTrial() {
+        return isTrial;
+    }
+
+    /** Returns the values that were read so far; null if the bytes have no references. */
+    @Nullable
+    References references() {
+        return references;
+    }
+
+    /** Says which value begins at a position, before its parts are read. */
+    void made(int position, Object value) {
+        if (references != null) {
+            references.made(position, value);
+        }
+    }
+
+    /** Returns how many bytes were read. */
+    int position() {
+        return at - start;
+    }
+
+    void moveTo(int position) {
+        at = start + position;
+    }
+
+    /** Reads the parts of a value. */
+    void deeper(Runnable parts) {
+        var unused = nesting.deeper(() -> {
+            parts.run();
+            return this;
+        });
+    }
+
+    /** Returns the next byte without reading it. */
+    public byte peek() {
+        require(1);
+        return bytes[at];
     }
 
     /** Reads one byte. */
@@ -71,8 +148,11 @@ public final class StateReader {
     }
 
     /** Reads a count of things that take a byte each at least. */
-    int readCount() {
-        long count = readNumber();
+    public int readCount() {
+        return asCount(readNumber());
+    }
+
+    private int asCount(long count) {
         if (count < 0 || count > end - at) {
             throw new IllegalArgumentException(
                     "there are " + (end - at) + " bytes left, which hold no " + count + " more");
@@ -87,9 +167,17 @@ public final class StateReader {
         return Arrays.copyOfRange(bytes, at - length, at);
     }
 
-    /** Reads a text in UTF-8. */
+    /** Reads what {@link StateWriter#writeText} wrote. */
     public String readText() {
-        int length = readCount();
+        long count = readNumber();
+        if (count < 0 && references != null) {
+            char[] chars = new char[asCount(-count)];
+            for (int i = 0; i < chars.length; i++) {
+                chars[i] = (char) readNumber();
+            }
+            return new String(chars);
+        }
+        int length = asCount(count);
         at += length;
         return new String(bytes, at - length, length, StandardCharsets.UTF_8);
     }
@@ -111,19 +199,21 @@ public final class StateReader {
      * @throws IllegalArgumentException if it was written of other types than it was read as
      */
     public void end() {
+        if (references != null) {
+            references.end();
+        }
         if (layouts == 0 ? !isAtEnd() : end - at != Long.BYTES || readLong() != layouts) {
             throw new IllegalArgumentException(
                     "a record or class in it had other components, or another order of them, than it has here");
         }
     }
 
-    /** Takes the comparators that a writer of this process has kept. */
-    void useComparators(Queue<Comparator<?>> kept) {
-        comparators = kept;
-    }
-
+    /** Returns the comparator of the next container that has one of the application; null if it is not known. */
     @Nullable
     Comparator<?> nextComparator() {
+        if (isTrial) {
+            return IN_STORED_ORDER;
+        }
         return comparators == null ? null : comparators.poll();
     }
 

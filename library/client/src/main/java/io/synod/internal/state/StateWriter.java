@@ -1,10 +1,13 @@
 package io.synod.internal.state;
 
+import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.Queue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Writes into an array that grows. Not for several threads. */
@@ -15,32 +18,154 @@ public final class StateWriter {
     static final int COUNTS_IN_LAYOUT = 2;
     static final int WITH_FINALS = 4;
 
-    /** An object graph that is deeper than this is taken for one that holds itself. */
-    private static final int DEPTH_MAX = 500;
+    /** In a snapshot or a copy this byte stands before the position of a value that was written before. */
+    static final int REFERENCE = 8;
 
-    private final boolean canonical;
-    private byte[] bytes = new byte[64];
-    private int length;
-    private int depth;
-    /** The sum of the layouts of the records and objects that were written. */
-    private long layouts;
-    private @Nullable Queue<Comparator<?>> comparators;
+    /** Arguments that are nested deeper than this are taken for ones that hold themselves. */
+    private static final int TREE_DEPTH_MAX = 2_000;
 
-    public StateWriter() {
-        this(false);
+    private enum Form {
+        /** A command has a value wherever it is held, and ends with the sum of its layouts. */
+        COMMAND,
+        /** This is as a command, with the elements of hash tables sorted. */
+        CANONICAL,
+        /** A copy has each value once. */
+        COPY,
+        /** A snapshot has each value once, and the classes of its containers. */
+        SNAPSHOT
     }
 
-    private StateWriter(boolean canonical) {
-        this.canonical = canonical;
+    private final Form form;
+    private final Nesting nesting;
+    private final @Nullable IdentityHashMap<Object, Integer> positions;
+    private byte[] bytes = new byte[64];
+    private int length;
+
+    /** The sum of the layouts of the records and objects that were written. */
+    private long layouts;
+
+    private @Nullable Queue<Comparator<?>> comparators;
+    private boolean isLenient;
+    private Set<Field> madeByConstructor = Set.of();
+    private boolean isFirstSnapshot;
+
+    /** How many of the levels around the present value are plain objects. */
+    private int objectDepth;
+
+    /** The field whose value is written next; null within other values. */
+    private @Nullable StateField field;
+
+    /** Makes a writer of commands. */
+    public StateWriter() {
+        this(Form.COMMAND, new Nesting(TREE_DEPTH_MAX));
+    }
+
+    private StateWriter(Form form, Nesting nesting) {
+        this.form = form;
+        this.nesting = nesting;
+        this.positions = form == Form.COPY || form == Form.SNAPSHOT ? new IdentityHashMap<>(4) : null;
     }
 
     /** Returns a slower writer that gives equal states the same bytes, whatever order a {@code HashMap} has. */
     public static StateWriter canonical() {
-        return new StateWriter(true);
+        return new StateWriter(Form.CANONICAL, new Nesting(TREE_DEPTH_MAX));
+    }
+
+    /** Returns a canonical writer for one element of a hash table, at the present depth. */
+    StateWriter forElement() {
+        return new StateWriter(Form.CANONICAL, nesting);
+    }
+
+    static StateWriter forCopy() {
+        StateWriter out = new StateWriter(Form.COPY, new Nesting(Integer.MAX_VALUE));
+        out.keepSorting();
+        return out;
+    }
+
+    /**
+     * @param madeByConstructor the fields that may hold what only a constructor can make
+     * @param isLenient whether constants and cases are written that the version lacks
+     */
+    static StateWriter forSnapshot(Set<Field> madeByConstructor, boolean isLenient) {
+        StateWriter out = new StateWriter(Form.SNAPSHOT, new Nesting(Integer.MAX_VALUE));
+        out.keepSorting();
+        out.madeByConstructor = madeByConstructor;
+        out.isLenient = isLenient;
+        return out;
+    }
+
+    /** Returns a writer of a new object's state, which notes the fields that hold what only a constructor can make. */
+    static StateWriter forFirstSnapshot(Set<Field> madeByConstructor) {
+        StateWriter out = forSnapshot(madeByConstructor, false);
+        out.isFirstSnapshot = true;
+        return out;
     }
 
     boolean isCanonical() {
-        return canonical;
+        return form == Form.CANONICAL;
+    }
+
+    boolean isSnapshot() {
+        return form == Form.SNAPSHOT;
+    }
+
+    /** Returns whether each value is written once. */
+    boolean isGraph() {
+        return positions != null;
+    }
+
+    /** Writes a reference if the value was written before, and returns whether it did. Otherwise the caller writes the value next. */
+    boolean writeReference(Object value) {
+        return positions != null && refer(positions.putIfAbsent(value, length));
+    }
+
+    /** As {@link #writeReference}, for a value that the caller has this writer {@link #remember} later. */
+    boolean writeReferenceIfKnown(Object value) {
+        return positions != null && refer(positions.get(value));
+    }
+
+    private boolean refer(@Nullable Integer position) {
+        if (position != null) {
+            writeByte(REFERENCE);
+            writeNumber(position);
+        }
+        return position != null;
+    }
+
+    void remember(Object value, int position) {
+        if (positions != null) {
+            positions.putIfAbsent(value, position);
+        }
+    }
+
+    /** Says that the next value is that of a field. */
+    void beginField(StateField next) {
+        field = next;
+    }
+
+    /** Refuses a value in a snapshot that a new process could not restore where it stands. */
+    void requireRestorable(StateCodec codec, Object value) {
+        String why = isSnapshot() ? codec.whyNeedsConstructor(value) : null;
+        StateField holder = field;
+        if (why == null) {
+            return;
+        }
+        // Where only plain objects lead to a field, a new process has in it what the constructors have made.
+        boolean isDirect = holder != null && nesting.depth() == objectDepth;
+        if (holder != null && isDirect && isFirstSnapshot) {
+            madeByConstructor.add(holder.field());
+        }
+        if (holder == null
+                || !(isDirect && madeByConstructor.contains(holder.field()) || holder.isMadeWithOwner(value))) {
+            throw new IllegalArgumentException(why);
+        }
+    }
+
+    /** Refuses a constant or a case that the version lacks, unless only this process reads the bytes. */
+    void requireLenient(String what) {
+        if (!isLenient) {
+            throw new NotStoredException(what);
+        }
     }
 
     /** Writes one byte. */
@@ -81,13 +206,18 @@ public final class StateWriter {
         length += value.length;
     }
 
-    /** Writes a text in UTF-8. It refuses a lone surrogate, which would come back as a question mark. */
+    /** Writes a text in UTF-8, which has no bytes for half of a surrogate pair. A command refuses such a text, and a snapshot has its chars. */
     public void writeText(String value) {
         byte[] encoded = value.getBytes(StandardCharsets.UTF_8);
-        if (encoded.length > 0 && value.indexOf('?') < 0 && contains(encoded, (byte) '?')) {
+        if (!contains(encoded, (byte) '?')
+                || value.codePoints().noneMatch(point -> Character.getType(point) == Character.SURROGATE)) {
+            writeBytes(encoded);
+        } else if (isGraph()) {
+            writeNumber(-value.length());
+            value.chars().forEach(this::writeNumber);
+        } else {
             throw new IllegalArgumentException("a text with half of a surrogate pair cannot be stored");
         }
-        writeBytes(encoded);
     }
 
     private static boolean contains(byte[] all, byte wanted) {
@@ -111,11 +241,12 @@ public final class StateWriter {
      * @param layout a hash of the names and types of its parts
      */
     void writeHead(int layout, boolean withFinals) {
-        writeByte(PRESENT | (withFinals ? WITH_FINALS : 0) | (canonical ? 0 : COUNTS_IN_LAYOUT));
-        layouts += canonical ? 0 : Integer.toUnsignedLong(layout);
+        boolean counts = form == Form.COMMAND;
+        writeByte(PRESENT | (withFinals ? WITH_FINALS : 0) | (counts ? COUNTS_IN_LAYOUT : 0));
+        layouts += counts ? Integer.toUnsignedLong(layout) : 0;
     }
 
-    /** Ends a command or a snapshot with the sum that {@link StateReader#end} compares. A reader of format 1 does not read so far. */
+    /** Ends a command with the sum that {@link StateReader#end} compares. A reader of format 1 does not read so far. */
     public void end() {
         if (layouts != 0) {
             writeLong(layouts);
@@ -125,11 +256,14 @@ public final class StateWriter {
     /**
      * Makes containers write how they sort from now on. Commands must not use it, because their arguments must arrive alike at copies that read
      * format 1.
-     *
-     * @return the queue that takes the application's own comparators, in their order
      */
-    Queue<Comparator<?>> keepSorting() {
+    void keepSorting() {
         comparators = new ArrayDeque<>();
+    }
+
+    /** Returns the application's own comparators that were met, in their order; null if sorting is not kept. */
+    @Nullable
+    Queue<Comparator<?>> comparators() {
         return comparators;
     }
 
@@ -147,14 +281,20 @@ public final class StateWriter {
         return sorting;
     }
 
-    void enter() {
-        if (++depth > DEPTH_MAX) {
-            throw new IllegalArgumentException("objects are nested deeper than " + DEPTH_MAX + ", or hold themselves");
-        }
+    /** Writes the parts of a value. */
+    void deeper(Runnable parts) {
+        field = null;
+        var unused = nesting.deeper(() -> {
+            parts.run();
+            return this;
+        });
     }
 
-    void leave() {
-        depth--;
+    /** Writes the fields of a plain object. */
+    void deeperInObject(Runnable fields) {
+        objectDepth++;
+        deeper(fields);
+        objectDepth--;
     }
 
     /** How many bytes were written. */

@@ -1,5 +1,7 @@
 package io.synod.internal.state;
 
+import io.synod.Entry;
+
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Iterator;
@@ -23,7 +25,7 @@ sealed interface StoredOrder {
 
     private static void requireThere(boolean isThere) {
         if (!isThere) {
-            throw new AssertionError("a set or map was restored without its comparator: " + ADVICE);
+            throw new InternalError("a set or map was restored without its comparator: " + ADVICE);
         }
     }
 

@@ -44,9 +44,9 @@ class LocalReaderTests {
     @Test
     void eachInstanceIsReadOnceAndInOrderWhicheverThreadTakesIt() throws Exception {
         FutureTask<List<Long>> all = readAll(part -> part.instance() % 7 != 0 && read.add(part.instance()));
-        reader.add(new Part(1, List.of(), 1));
+        reader.add(new Part(1, List.of(), 0, 1));
         assertThat(read).as("read by the thread that added it").containsExactly(1L);
-        LongStream.rangeClosed(2, 100_000).forEach(instance -> reader.add(new Part(instance, List.of(), 1)));
+        LongStream.rangeClosed(2, 100_000).forEach(instance -> reader.add(new Part(instance, List.of(), 0, 1)));
         reader.end();
         assertThat(all.get()).isEqualTo(LongStream.rangeClosed(1, 100_000).boxed().toList());
     }
@@ -57,8 +57,8 @@ class LocalReaderTests {
             read.add(part.instance());
             throw new Failure("unknown command");
         });
-        reader.add(new Part(1, List.of(), 1));
-        reader.add(new Part(2, List.of(), 1));
+        reader.add(new Part(1, List.of(), 0, 1));
+        reader.add(new Part(2, List.of(), 0, 1));
         assertThatThrownBy(all::get).hasRootCauseMessage("unknown command");
         assertThat(read).containsExactly(1L);
     }

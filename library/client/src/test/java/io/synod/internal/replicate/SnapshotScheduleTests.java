@@ -16,6 +16,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,9 +38,12 @@ class SnapshotScheduleTests {
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private volatile Duration age = Duration.ZERO;
     private volatile int storing = CREATED;
+    private final CopyStatus status = new CopyStatus("counter");
     private HttpServer learner;
     private SnapshotSchedule schedule;
     private long last = 10;
+    private Runnable check = () -> {};
+    private CompletableFuture<Void> agreed = CompletableFuture.completedFuture(null);
 
     @BeforeEach
     void serve() throws IOException {
@@ -48,7 +52,7 @@ class SnapshotScheduleTests {
         learner.start();
         Learners learners = Learners.at(ServiceCalls.plain(),
                 List.of(new PeerAddress("127.0.0.1", learner.getAddress().getPort())));
-        schedule = new SnapshotSchedule("counter", new SnapshotStore(learners, "counter"), nanos::get);
+        schedule = new SnapshotSchedule("counter", new SnapshotStore(learners, "counter"), status, nanos::get);
         schedule.restored(last);
     }
 
@@ -79,7 +83,10 @@ class SnapshotScheduleTests {
 
     private void complete() {
         last++;
-        schedule.complete(LOG, last, () -> new byte[3]);
+        schedule.complete(last);
+        if (schedule.isDue()) {
+            schedule.take(LOG, last, () -> new ObjectMachine.Saved(new byte[3], check), agreed);
+        }
     }
 
     /** Learners drop what is older than a week, also where that is little. */
@@ -108,13 +115,38 @@ class SnapshotScheduleTests {
     @Test
     void oneThatNoLearnerTookIsGivenAgainLater() throws Exception {
         storing = NOT_DELIVERED;
-        schedule.requireFirst();
-        completeUntil(3);
-        assertThat(asked).allMatch(request -> request.startsWith("PUT ")).hasSize(3);
-        storing = CREATED;
-        age = Duration.ofDays(2);
+        schedule.require();
         completeUntil(5);
-        assertThat(asked.get(3)).isEqualTo("HEAD latest");
-        assertThat(asked.get(4)).startsWith("PUT ");
+        assertThat(asked).allMatch(request -> request.startsWith("PUT "));
+        assertThat(asked.get(4)).isNotEqualTo(asked.get(3));
+        assertThat(status.warnings()).singleElement().asString().contains("has not stored a snapshot", "409");
+
+        storing = CREATED;
+        while (!status.warnings().isEmpty()) {
+            completeUntil(asked.size() + 1);
+        }
+    }
+
+    @Test
+    void oneThatDoesNotComeBackOrDiffersFromOtherCopiesIsNotStored() throws Exception {
+        check = () -> {
+            throw new IllegalArgumentException("a codec loses something");
+        };
+        takeOne();
+        assertThat(status.warnings()).singleElement().asString().contains("a codec loses something");
+
+        check = () -> {};
+        agreed = CompletableFuture.failedFuture(new IllegalStateException());
+        takeOne();
+        assertThat(asked).isEmpty();
+    }
+
+    private void takeOne() throws InterruptedException {
+        nanos.addAndGet(TimeUnit.HOURS.toNanos(1));
+        schedule.require();
+        complete();
+        while (schedule.isPending()) {
+            TimeUnit.MILLISECONDS.sleep(1);
+        }
     }
 }

@@ -9,14 +9,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -56,14 +63,30 @@ class StateCodecTests {
                 new Pair<>(List.of(new Circle(1.5), new Square(2, new Square(1, null))), 7);
         Map<String, Map<Integer, List<String>>> nested = new HashMap<>(Map.of("a", Map.of(1, List.of("x", "y"))));
         final Map<String, Long> descending = new TreeMap<>(Comparator.reverseOrder());
+        Locale locale = Locale.GERMANY;
+        BitSet bits = BitSet.valueOf(new long[] {5});
+        AtomicLong counter = new AtomicLong(7);
+        OptionalInt some = OptionalInt.of(-3);
+        EnumSet<Colour> colours = EnumSet.of(Colour.GREEN);
+        EnumMap<Colour, List<Integer>> byColour = new EnumMap<>(Map.of(Colour.RED, Arrays.asList(1, 2)));
+        String halfOfAPair = "a😀".substring(0, 2);
         final int configured = 4;
         transient Object left = new Object();
     }
 
     private static byte[] saved(Object object) {
-        StateWriter out = StateWriter.canonical();
-        new ObjectState(object).save(out);
-        return out.toByteArray();
+        ObjectState state = new ObjectState(object, Declarations.NONE);
+        return state.save(state.own(), false);
+    }
+
+    private static long restore(Object object, StateReader in) {
+        ObjectState state = new ObjectState(object, Declarations.NONE);
+        state.restore(state.own(), in);
+        return state.fingerprint(state.own());
+    }
+
+    private static FormerSnapshots former(Object object) {
+        return new ObjectState(object, Declarations.NONE).former();
     }
 
     @Test
@@ -79,7 +102,7 @@ class StateCodecTests {
         }
         after.number = 0;
         byte[] bytes = saved(before);
-        new ObjectState(after).restore(new StateReader(bytes));
+        restore(after, new StateReader(bytes));
         assertThat(after).usingRecursiveComparison().ignoringFields("left").isEqualTo(before);
         assertThat(after.descending.keySet()).as("the comparator is kept").containsExactly("b", "a");
         assertThat(saved(after)).isEqualTo(bytes);
@@ -100,9 +123,10 @@ class StateCodecTests {
         List<List<String>> orders = new ArrayList<>();
         for (int seed = 0; seed < 20; seed++) {
             Unordered copy = new Unordered();
-            new ObjectState(copy).restore(StateReader.shuffling(saved(first), new Random(seed)));
+            assertThat(restore(copy, StateReader.shuffling(saved(first), new Random(seed))))
+                    .isEqualTo(restore(new Unordered(), new StateReader(saved(first))));
             assertThat(copy.map).isEqualTo(first.map);
-            assertThat(saved(copy)).isEqualTo(saved(first));
+            assertThat(former(copy).saveCanonical()).isEqualTo(former(first).saveCanonical());
             orders.add(List.copyOf(copy.map.keySet()));
         }
         assertThat(orders.stream().distinct().count()).isGreaterThan(1);
@@ -118,18 +142,18 @@ class StateCodecTests {
 
     @Test
     void whatCannotBeStoredIsNamed() {
-        assertThatThrownBy(() -> new ObjectState(new Holder())).hasMessageContaining("Holder.task")
+        assertThatThrownBy(() -> new ObjectState(new Holder(), Declarations.NONE)).hasMessageContaining("Holder.task")
                 .hasMessageContaining("java.lang.Runnable").hasMessageContaining("transient");
     }
 
     @Test
-    void aFieldThatIsNewKeepsItsFirstValueAndOneThatIsGoneIsRefused() {
+    void inFormat2AFieldThatIsNewKeepsItsFirstValueAndOneThatIsGoneIsRefused() {
         StateWriter empty = new StateWriter();
         empty.writeNumber(0);
         Older object = new Older();
-        new ObjectState(object).restore(new StateReader(empty.toByteArray()));
+        former(object).restore(new StateReader(empty.toByteArray()));
         assertThat(object.count).isEqualTo(3);
-        assertThatThrownBy(() -> new ObjectState(new Unordered()).restore(new StateReader(saved(new Older()))))
+        assertThatThrownBy(() -> former(new Unordered()).restore(new StateReader(former(new Older()).saveCanonical())))
                 .hasMessageContaining("int count").hasMessageContaining("no such field");
     }
 }

@@ -51,7 +51,8 @@ final class InProcessSubscription implements LearnerCalls.Subscription, Subscrib
             throws IOException {
         InProcessSubscription made = new InProcessSubscription(replica.node().learner(), isReached);
         replica.subscribers().subscribe(replica.subscribers().admit(query), made,
-                new Frames.Binary(made, made.learner.log()), Long.MAX_VALUE, started -> made.subscriber = started);
+                new Frames.Binary(made, made.learner.log(), Frames.TIMED_PROTOCOL), Long.MAX_VALUE,
+                started -> made.subscriber = started);
         return made;
     }
 

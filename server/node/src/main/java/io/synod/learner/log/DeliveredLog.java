@@ -11,6 +11,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.StorageId;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Continuation;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -31,6 +32,9 @@ public final class DeliveredLog {
     public interface ValueConsumer {
         /** Takes one value. Values come in order, and each value shares its batch's array. */
         void accept(long instance, int index, SessionId session, long number, Bytes value);
+
+        /** Takes the time of the instance whose values follow, in milliseconds since 1970; 0 if the instance has no time. */
+        default void time(long millis) {}
     }
 
     /** The approximate memory that an instance and a run need beside the bytes of the batch. */
@@ -320,6 +324,7 @@ public final class DeliveredLog {
                 instancesLeft > 0 && lookedAt < BYTES_A_READ ? following(instance, valuesLeft < valuesMax) : null) {
             instancesLeft--;
             lookedAt += delivered.batch().length();
+            consumer.time(LogEntry.Timestamp.of(delivered.batch()));
             List<Run> runs = delivered.runs();
             for (int r = 0; r < runs.size(); r++) {
                 Run run = runs.get(r);

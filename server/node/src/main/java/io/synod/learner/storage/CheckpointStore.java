@@ -4,6 +4,7 @@ import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.storage.CheckpointRefusedException.Reason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
+import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.StoreUnusableException;
 import io.synod.storage.StoreFiles;
@@ -197,6 +198,27 @@ public final class CheckpointStore {
     }
 
     /**
+     * Stores a checkpoint that has the bytes of an earlier one, followed by more.
+     *
+     * @throws IOException if the earlier checkpoint is gone or damaged, or the new one cannot be written
+     */
+    public void extend(Checkpoint earlier, LearnerSnapshot state, byte[] more) throws IOException {
+        Path copy = directory.resolve("forming-" + forming.incrementAndGet());
+        try {
+            requireRoom(2 * earlier.bytes() + more.length);
+            try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(copy), BUFFER_BYTES)) {
+                writeTo(earlier, out);
+                out.write(more);
+            }
+            try (InputStream in = Files.newInputStream(copy)) {
+                put(earlier.name(), state, in);
+            }
+        } finally {
+            Files.deleteIfExists(copy);
+        }
+    }
+
+    /**
      * Checks that a new checkpoint would be kept.
      *
      * @throws CheckpointRefusedException if there are already as many newer checkpoints of the name as are kept
@@ -263,7 +285,11 @@ public final class CheckpointStore {
         checkpoints.put(Key.of(stored), stored);
         List<Checkpoint> ofName = checkpoints.values().stream().filter(other -> other.name().equals(stored.name()))
                 .sorted(Comparator.comparing(other -> other.logId().equals(stored.logId()))).toList();
-        for (Checkpoint gone : ofName.subList(0, Math.max(0, ofName.size() - kept))) {
+        // The earlier states of an object that was deleted go at once.
+        boolean isDeletion =
+                stored.name().startsWith(ObjectLayout.SNAPSHOTS) && stored.bytes() == ObjectLayout.HEADER_BYTES;
+        int gones = Math.max(ofName.size() - kept, isDeletion ? ofName.indexOf(stored) : 0);
+        for (Checkpoint gone : ofName.subList(0, gones)) {
             checkpoints.remove(Key.of(gone));
             Files.deleteIfExists(file(gone.name(), gone.instance()));
         }

@@ -317,7 +317,7 @@ public final class DurableLearnerStore implements LearnerStore {
         KeptRange range = Objects.requireNonNull(kept);
         LogTable engine = Objects.requireNonNull(table);
         try {
-            KeptRange.Group group = range.form(handed, GROUP_BYTES_MAX);
+            KeptRange.Group group = range.form(handed, GROUP_BYTES_MAX, Objects.requireNonNull(reports)::allowCut);
             handedBytes.addAndGet(-group.handedBytes());
             boolean reclaims = range.first() > records.first();
             // Readers learn the new first instance before the commit drops the older instances.

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -83,8 +84,12 @@ final class KeptRange {
         bytes += recordBytes;
     }
 
-    /** Forms a commit from the changes that were handed over, until they add up to {@code bytesMax}. */
-    Group form(Queue<LogChange> handed, long bytesMax) {
+    /**
+     * Forms a commit from the changes that were handed over, until they add up to {@code bytesMax}.
+     *
+     * @param allowCut says up to which instance the log may be dropped, when retention would drop it up to another
+     */
+    Group form(Queue<LogChange> handed, long bytesMax, LongUnaryOperator allowCut) {
         List<LogChange> changes = new ArrayList<>();
         long handedBytes = 0;
         boolean marked = false;
@@ -130,13 +135,13 @@ final class KeptRange {
             }
         }
         if (marked) {
-            forgetOld(changes);
+            forgetOld(changes, allowCut);
         }
         return new Group(changes, handedBytes);
     }
 
     /** Drops snapshots before it cuts the log, because the remaining snapshots count toward the retained bytes. */
-    private void forgetOld(List<LogChange> changes) {
+    private void forgetOld(List<LogChange> changes, LongUnaryOperator allowCut) {
         long snapshotBytesMax = retention.bytesMax() / SNAPSHOTS_SHARE;
         long kept = snapshots.values().stream().mapToLong(Integer::longValue).sum();
         while (snapshots.size() > SNAPSHOTS_MAX
@@ -145,6 +150,9 @@ final class KeptRange {
             kept -= dropSnapshot(snapshots.size() > 2 ? leastMissed() : snapshots.firstKey(), changes);
         }
         long cut = retention.cut(marks, last, bytes + kept, wallMillis.getAsLong());
+        if (cut >= first) {
+            cut = marks.floorKey(Math.max(marks.firstKey(), allowCut.applyAsLong(cut)));
+        }
         if (cut >= first) {
             first = cut + 1;
             marks.headMap(cut, false).clear();

@@ -12,6 +12,11 @@ public interface StoreReports {
      */
     boolean stored(long through);
 
+    /** Returns up to which instance retention may drop the log now, when it would drop it up to this one. */
+    default long allowCut(long wanted) {
+        return wanted;
+    }
+
     /** Reports that retention has dropped all instances before {@code first}. */
     void cut(long first);
 

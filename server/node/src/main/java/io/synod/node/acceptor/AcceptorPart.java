@@ -86,7 +86,9 @@ public final class AcceptorPart implements RolePart {
             throw STORED_INSTANCES_MAX.refuse(description.storedInstancesMax(),
                     "must be " + span + " or more, since the store reaches that far above its trim point");
         }
-        return new Recovered(new Acceptor(settings(description), recovery, identity.newRandom()), store, commitTimes);
+        Acceptor acceptor = new Acceptor(settings(description), recovery, identity.newRandom());
+        acceptor.useWallClock(nowNanos -> System.currentTimeMillis());
+        return new Recovered(acceptor, store, commitTimes);
     }
 
     static AcceptorSettings settings(NodeDescription description) {

@@ -1,8 +1,10 @@
 package io.synod.node.access;
 
 import io.synod.cluster.HttpRole;
+import io.synod.protocol.entry.ObjectLayout;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +30,9 @@ public final class HttpRights {
      * Returns the role that a call takes; null for none.
      *
      * @param path without the query, decoded
+     * @param names gives the values of the query's parameter "name"; null if it has none
      */
-    public static @Nullable HttpRole needed(String method, String path) {
+    public static @Nullable HttpRole needed(String method, String path, Supplier<String @Nullable []> names) {
         if (reads(method)) {
             return isOpen(path) ? null : path.equals("/ws/submit") ? HttpRole.SUBMITTER : HttpRole.READER;
         }
@@ -39,7 +42,13 @@ public final class HttpRights {
         if (method.equals("POST") && path.equals("/api/tickets")) {
             return HttpRole.READER;
         }
-        return HttpRole.OPERATOR;
+        // Whoever may submit an object's commands decides its state anyway.
+        return method.equals("PUT") && path.startsWith("/api/checkpoints/") && isOfObject(names.get())
+                ? HttpRole.SUBMITTER : HttpRole.OPERATOR;
+    }
+
+    private static boolean isOfObject(String @Nullable [] names) {
+        return names != null && names.length == 1 && names[0].startsWith(ObjectLayout.SNAPSHOTS);
     }
 
     private static boolean isOpen(String path) {

@@ -43,6 +43,7 @@ import io.synod.node.part.RolePart;
 import io.synod.node.status.RoleProbe;
 import io.synod.node.status.StoreProbe;
 import io.synod.protocol.RoleType;
+import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.EventLoop;
 import io.synod.runtime.OutputSink;
@@ -67,6 +68,7 @@ public final class LearnerPart implements RolePart {
     private final Recovered learner;
     private final Checkpoints checkpoints;
     private final DeliveredLog log;
+    private final ObjectKeeper objects;
     private final ReadPoints readPoints;
     private final Trims trims;
     private final Backups backups;
@@ -93,7 +95,8 @@ public final class LearnerPart implements RolePart {
         this.learner = learner;
         this.checkpoints = openCheckpoints(description);
         this.log = openLog(description, loop);
-        store.attach(new LearnerStoreReports(role, loop, checkpoints, core.identity().secureRandom()));
+        this.objects = new ObjectKeeper(log, store, checkpoints);
+        store.attach(new LearnerStoreReports(role, loop, checkpoints, objects, core.identity().secureRandom()));
         this.readPoints = new ReadPoints(role, loop, log);
         LearnerSettings settings = settings(description);
         // No acceptor takes a learner for gone before its lease is over.
@@ -266,7 +269,7 @@ public final class LearnerPart implements RolePart {
         CheckpointStore kept = checkpoints.store();
         Checkpoint own = kept == null ? null : kept.newest(name);
         long reached = own == null ? 0 : own.instance();
-        if (kept == null || reached + 1 >= log.first()) {
+        if (kept == null || reached + 1 >= log.first() || name.startsWith(ObjectLayout.SKIPS)) {
             return own;
         }
         catchUp.fetchCheckpoint(name, log.logId(), reached);
@@ -299,6 +302,7 @@ public final class LearnerPart implements RolePart {
         readPoints.end("the node is about to end");
         catchUp.stop();
         checkpointCalls.close();
+        objects.close();
         diskWatch.close();
         log.close();
     }

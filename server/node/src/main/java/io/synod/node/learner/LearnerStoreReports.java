@@ -6,6 +6,7 @@ import io.synod.learner.storage.Checkpoint;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.StoreReports;
 import io.synod.logging.Logger;
+import io.synod.protocol.entry.ObjectLayout;
 import io.synod.runtime.EventLoop;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,11 +20,14 @@ final class LearnerStoreReports implements StoreReports {
     private final Learner learner;
     private final EventLoop loop;
     private final Checkpoints checkpoints;
+    private final ObjectKeeper objects;
     private final RandomGenerator random;
     private final Map<String, Checkpoint> passed = new HashMap<>();
 
     /** @param random draws the new storage id under which a learner reports after damage; any thread may use it */
-    LearnerStoreReports(Learner learner, EventLoop loop, Checkpoints checkpoints, RandomGenerator random) {
+    LearnerStoreReports(Learner learner, EventLoop loop, Checkpoints checkpoints, ObjectKeeper objects,
+            RandomGenerator random) {
+        this.objects = objects;
         this.learner = learner;
         this.loop = loop;
         this.checkpoints = checkpoints;
@@ -35,6 +39,11 @@ final class LearnerStoreReports implements StoreReports {
         return loop.execute((now, effects) -> learner.stored(through));
     }
 
+    @Override
+    public long allowCut(long wanted) {
+        return objects.allowCut(wanted);
+    }
+
     /**
      * Warns once for each name's newest checkpoint when the log after that checkpoint is dropped, because an
      * application that begins there misses the dropped instances (rule S12).
@@ -42,7 +51,8 @@ final class LearnerStoreReports implements StoreReports {
     @Override
     public void cut(long first) {
         for (Checkpoint newest : checkpoints.newestOfEach()) {
-            if (newest.instance() + 1 < first && !newest.equals(passed.put(newest.name(), newest))) {
+            if (newest.instance() + 1 < first && !newest.name().startsWith(ObjectLayout.SKIPS)
+                    && !newest.equals(passed.put(newest.name(), newest))) {
                 log.warn(
                         "By paxos.learner.retention the log begins with instance {} now, after the newest checkpoint{}, at"
                                 + " instance {}: an application that begins there misses what lies between",

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers values for one frame of the subprotocol {@code synod.binary.v1}; {@code docs/wire-format.md} has its layout. Values
+ * Gathers values for one frame of a binary subprotocol; {@code docs/wire-format.md} has its layout. Values
  * that follow each other in an instance and in a session share a header. Not for several threads.
  */
 final class BinaryBatch {
@@ -15,13 +15,18 @@ final class BinaryBatch {
     /** The first byte of a frame: it holds values. */
     static final byte VALUES = 1;
 
+    /** The first byte of a frame whose runs also have the log's time. */
+    static final byte TIMED_VALUES = 2;
+
     /** A frame is sent when it has so many bytes; the last value may lead it beyond. */
     static final int FRAME_BYTES = 64 << 10;
 
     private static final int HEADER_BYTES = 1 + Long.BYTES;
-    private static final int RUN_HEADER_BYTES = 3 * Long.BYTES + 3 * Integer.BYTES;
+    private static final int RUN_HEADER_BYTES = 4 * Long.BYTES + 3 * Integer.BYTES;
     private static final int FIRST_BYTES = 4 << 10;
 
+    private final boolean isTimed;
+    private long millis;
     private @Nullable ByteBuffer frame;
     private int countAt;
     private int count;
@@ -29,6 +34,16 @@ final class BinaryBatch {
     private int nextIndex;
     private @Nullable SessionId session;
     private long nextNumber;
+
+    /** @param isTimed whether the runs have the log's time */
+    BinaryBatch(boolean isTimed) {
+        this.isTimed = isTimed;
+    }
+
+    /** Sets the time of the instance whose values are added next. */
+    void time(long ofInstance) {
+        millis = ofInstance;
+    }
 
     /** Adds a value; returns whether the frame is full. */
     boolean add(LogId logId, long valueInstance, int index, SessionId valueSession, long number, Bytes value) {
@@ -40,6 +55,9 @@ final class BinaryBatch {
             session = valueSession;
             to.putLong(valueInstance).putInt(index).putLong(valueSession.instance()).putInt(valueSession.ordinal())
                     .putLong(number);
+            if (isTimed) {
+                to.putLong(millis);
+            }
             countAt = to.position();
             count = 0;
             to.putInt(0);
@@ -55,7 +73,11 @@ final class BinaryBatch {
 
     /** Adds a run without values: everything before the instance was sent. */
     void progress(LogId logId, long next) {
-        room(logId, RUN_HEADER_BYTES).putLong(next).putInt(0).putLong(0).putInt(0).putLong(0).putInt(0);
+        ByteBuffer to = room(logId, RUN_HEADER_BYTES).putLong(next).putInt(0).putLong(0).putInt(0).putLong(0);
+        if (isTimed) {
+            to.putLong(0);
+        }
+        to.putInt(0);
         count = 0;
     }
 
@@ -63,7 +85,7 @@ final class BinaryBatch {
         ByteBuffer old = frame;
         if (old == null) {
             ByteBuffer fresh = ByteBuffer.allocate(Math.max(FIRST_BYTES, HEADER_BYTES + bytes));
-            fresh.put(VALUES).putLong(logId.value());
+            fresh.put(isTimed ? TIMED_VALUES : VALUES).putLong(logId.value());
             frame = fresh;
             return fresh;
         }

@@ -7,6 +7,7 @@ import io.synod.protocol.SessionId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * Turns values into the frames of one WebSocket and sends them. A send waits while the client does not read, so nothing is
@@ -16,6 +17,12 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
 
     /** The subprotocol of {@link Binary}. */
     String BINARY_PROTOCOL = "synod.binary.v1";
+
+    /** The subprotocol of {@link Binary} frames that also have the log's time. */
+    String TIMED_PROTOCOL = "synod.binary.v2";
+
+    /** All subprotocols. A client gets the first one of its own list that is among them. */
+    List<String> PROTOCOLS = List.of(TIMED_PROTOCOL, BINARY_PROTOCOL);
 
     /** Sends what is left. */
     void flush() throws IOException;
@@ -72,9 +79,11 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
 
         private final SubscriberSocket remote;
         private final DeliveredLog log;
-        private final BinaryBatch batch = new BinaryBatch();
+        private final BinaryBatch batch;
 
-        public Binary(SubscriberSocket remote, DeliveredLog log) {
+        /** @param protocol one of {@link #PROTOCOLS} */
+        public Binary(SubscriberSocket remote, DeliveredLog log, String protocol) {
+            this.batch = new BinaryBatch(protocol.equals(TIMED_PROTOCOL));
             this.remote = remote;
             this.log = log;
         }
@@ -97,6 +106,11 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
             if (frame != null) {
                 remote.sendBinary(frame);
             }
+        }
+
+        @Override
+        public void time(long millis) {
+            batch.time(millis);
         }
 
         @Override

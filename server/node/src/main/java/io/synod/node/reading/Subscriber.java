@@ -225,6 +225,11 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
         }
     }
 
+    @Override
+    public void time(long millis) {
+        frames.time(millis);
+    }
+
     private void close(int code, String reason) {
         try {
             socket.close(code, reason);

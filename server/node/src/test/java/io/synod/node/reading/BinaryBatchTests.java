@@ -15,7 +15,7 @@ class BinaryBatchTests {
     private static final LogId LOG = new LogId(0x0a0b0c0d0e0f1011L);
     private static final SessionId SESSION = new SessionId(17, 2);
 
-    private final BinaryBatch batch = new BinaryBatch();
+    private final BinaryBatch batch = new BinaryBatch(false);
 
     private static String hex(ByteBuffer frame) {
         byte[] bytes = new byte[frame.remaining()];

@@ -179,7 +179,7 @@ final class HttpGuard {
 
     private void requireRight(Exchange exchange, @Nullable Caller caller) {
         RequestHead head = exchange.head();
-        HttpRole needed = HttpRights.needed(head.method(), head.path());
+        HttpRole needed = HttpRights.needed(head.method(), head.path(), () -> head.query().get("name"));
         if (open || needed == null) {
             return;
         }

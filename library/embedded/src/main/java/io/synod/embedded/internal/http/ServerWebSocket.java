@@ -68,17 +68,17 @@ final class ServerWebSocket implements SubscriberSocket {
                     "this is a WebSocket, of version 13. GET /api/values reads the log without one");
         }
         Subscription subscription = subscribers.admit(exchange.head().query());
-        boolean binary = Stream.of(String.valueOf(exchange.requestHeader("Sec-WebSocket-Protocol")).split(","))
-                .anyMatch(offered -> offered.strip().equals(Frames.BINARY_PROTOCOL));
-        if (binary) {
-            exchange.setHeader("Sec-WebSocket-Protocol", Frames.BINARY_PROTOCOL);
+        String protocol = Stream.of(String.valueOf(exchange.requestHeader("Sec-WebSocket-Protocol")).split(","))
+                .map(String::strip).filter(Frames.PROTOCOLS::contains).findFirst().orElse(null);
+        if (protocol != null) {
+            exchange.setHeader("Sec-WebSocket-Protocol", protocol);
         }
         exchange.setHeader("Sec-WebSocket-Accept", acceptOf(key));
         exchange.upgrade("websocket");
         exchange.connection().allowSilence();
         ServerWebSocket socket = new ServerWebSocket(exchange.connection());
         subscribers.subscribe(subscription, socket,
-                binary ? new Frames.Binary(socket, log)
+                protocol != null ? new Frames.Binary(socket, log, protocol)
                         : new Frames.Json(socket, new ValueJson(JsonMapper.shared()), log),
                 silenceNanosMax, started -> socket.subscriber = started);
         Subscriber started = socket.subscriber;

@@ -1,0 +1,189 @@
+package io.synod.cli.log;
+
+import io.synod.cli.shared.ClusterOption;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Rest;
+import io.synod.cli.shared.TextTable;
+import io.synod.cluster.ClientNode;
+import io.synod.cluster.ClusterFile;
+import io.synod.cluster.ServiceCalls;
+import io.synod.internal.Failure;
+import io.synod.internal.append.Appender;
+import io.synod.internal.append.Callbacks;
+import io.synod.internal.read.Learners;
+import io.synod.internal.replicate.ObjectAdmin;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.NodeId;
+import io.synod.protocol.entry.ObjectLayout;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+
+/** {@code synod objects}: lists the library's replicated objects, and does to one what only an operator may. */
+@Command(
+        name = "objects",
+        description = {
+                "Lists the replicated objects of applications, by their newest snapshots.",
+                "snapshot NAME has a running copy store one now. delete NAME --yes drops an object's state for good, and stops its copies.",
+                "skip NAME POSITION has the copies that start from now on pass over a command that stops them or never returns."
+        })
+public final class ObjectsCommand implements Callable<Integer> {
+
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
+    private static final Duration SNAPSHOT_MAX = Duration.ofSeconds(30);
+    private static final Pattern POSITION = Pattern.compile("([1-9]\\d{0,17}):(\\d{1,9})");
+
+    /** What is done to an object. */
+    enum Action {
+        LIST, SNAPSHOT, DELETE, SKIP
+    }
+
+    /** The newest checkpoint of an object. */
+    private record Listed(String name, long instance, String time, long bytes) {}
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterOption cluster = new ClusterOption();
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "list|snapshot|delete|skip",
+            description = "What to do. Default: list.")
+    private Action action = Action.LIST;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The object.")
+    private @Nullable String name;
+
+    @Parameters(index = "2", arity = "0..1", paramLabel = "POSITION",
+            description = "The command to skip, as the application's log names it: 42:7.")
+    private @Nullable String position;
+
+    @Option(names = "--yes", description = "Confirms a deletion.")
+    private boolean confirmed;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        requireArguments();
+        ClusterFile file = cluster.read();
+        ServiceCalls calls = cluster.calls(file);
+        PrintWriter out = spec.commandLine().getOut();
+        String object = name;
+        if (object == null) {
+            print(list(file, calls), out);
+            return ExitStatus.OK.code();
+        }
+        try (Callbacks callbacks = new Callbacks();
+                Appender appender =
+                        Appender.start(role -> ClientNode.of(file, role), file.clientSettings(), callbacks, false)) {
+            out.println(act(new ObjectAdmin(object, appender, Learners.of(file, calls)), "'" + shown(object) + "'"));
+            out.flush();
+            return ExitStatus.OK.code();
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(ExitStatus.USAGE, String.valueOf(e.getMessage()), e);
+        } catch (Failure e) {
+            throw new CommandFailure(
+                    e instanceof Failure.Refused ? ExitStatus.REFUSED
+                            : e instanceof Failure.OutcomeUnknown ? ExitStatus.UNKNOWN : ExitStatus.FAILED,
+                    String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static String shown(String name) {
+        return ControlCharacters.escape(Bytes.ofUtf8(name)).utf8();
+    }
+
+    private void requireArguments() {
+        String called = "objects " + action.name().toLowerCase(Locale.ROOT);
+        if ((name == null) != (action == Action.LIST) || (position == null) == (action == Action.SKIP)) {
+            throw new CommandFailure(ExitStatus.USAGE, called + " takes "
+                    + (action == Action.LIST ? "no name" : action == Action.SKIP ? "NAME and POSITION" : "one NAME"));
+        }
+        if (action == Action.DELETE && !confirmed) {
+            throw new CommandFailure(ExitStatus.USAGE,
+                    called + " drops the object's state for good, and stops its copies; --yes confirms that");
+        }
+    }
+
+    private String act(ObjectAdmin object, String quoted) throws IOException, InterruptedException {
+        if (action == Action.SNAPSHOT) {
+            return quoted + " has a snapshot at instance " + object.snapshot(SNAPSHOT_MAX);
+        }
+        if (action == Action.DELETE) {
+            return quoted + " is deleted at instance " + object.delete()
+                    + "; a copy that starts from now on begins anew";
+        }
+        Matcher parts = POSITION.matcher(String.valueOf(position));
+        if (!parts.matches()) {
+            throw new CommandFailure(ExitStatus.USAGE,
+                    "POSITION is '" + position + "'; must be an instance and an index, such as 42:7");
+        }
+        object.skip(Long.parseLong(parts.group(1)), Integer.parseInt(parts.group(2)));
+        return "copies of " + quoted + " that start from now on pass over " + position
+                + "; restart the applications that have one";
+    }
+
+    /** A learner that was down lacks the newest snapshots, so all are asked. */
+    private static Collection<Listed> list(ClusterFile file, ServiceCalls calls) {
+        Map<String, Listed> newest = new TreeMap<>();
+        List<CommandFailure> failures = new ArrayList<>();
+        List<NodeId> learners = file.addresses().layout().learnerNodes();
+        for (NodeId learner : learners) {
+            Rest rest = new Rest(learner, file.http(learner), calls);
+            try {
+                Rest.Answer answer = rest.get("/api/checkpoints?all=true", ANSWER_MAX);
+                if (answer.isOk()) {
+                    answer.body().forEach(checkpoint -> add(checkpoint, newest));
+                } else {
+                    failures.add(new CommandFailure(TrimCommand.status(answer.status()), answer.problem()));
+                }
+            } catch (IOException e) {
+                failures.add(rest.unreachable(e));
+            }
+        }
+        if (failures.size() == learners.size()) {
+            throw failures.getFirst();
+        }
+        return newest.values();
+    }
+
+    private static void add(JsonNode checkpoint, Map<String, Listed> newest) {
+        String stored = checkpoint.path("name").asString("");
+        if (stored.startsWith(ObjectLayout.SNAPSHOTS)) {
+            Listed listed =
+                    new Listed(stored.substring(ObjectLayout.SNAPSHOTS.length()), checkpoint.path("instance").asLong(),
+                            checkpoint.path("time").asString(""), checkpoint.path("bytes").asLong());
+            newest.merge(listed.name, listed, (one, other) -> one.instance >= other.instance ? one : other);
+        }
+    }
+
+    private static void print(Collection<Listed> objects, PrintWriter out) {
+        List<Listed> present = objects.stream().filter(object -> object.bytes > ObjectLayout.HEADER_BYTES).toList();
+        if (present.isEmpty()) {
+            out.println("no replicated object has a snapshot");
+            out.flush();
+            return;
+        }
+        TextTable table = new TextTable("OBJECT", "INSTANCE", "BYTES", "STORED");
+        present.forEach(object -> table.row(shown(object.name), object.instance, object.bytes, object.time));
+        table.print(out);
+    }
+}

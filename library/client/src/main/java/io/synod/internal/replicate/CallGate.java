@@ -1,0 +1,90 @@
+package io.synod.internal.replicate;
+
+import io.synod.internal.Failure;
+import io.synod.submission.ByteBudget;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps calls back, in their order, while a copy has not loaded its state and checked itself against the active version. Thread-safe. */
+final class CallGate {
+
+    private static final long WAITING_BYTES_MAX = 16L << 20;
+
+    private record Waiting(long sinceNanos, long bytes, Runnable go, Consumer<Failure> fail) {}
+
+    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    private final ByteBudget budget = new ByteBudget(WAITING_BYTES_MAX);
+    private volatile boolean isOpen;
+    private @Nullable Failure ended;
+
+    boolean isOpen() {
+        return isOpen;
+    }
+
+    /**
+     * Has a call go on once the gate is open, which may be at once and on this thread. It waits while the calls before it are too large.
+     *
+     * @param fail is called instead if the call cannot wait any longer
+     */
+    void pass(long bytes, Runnable go, Consumer<Failure> fail) throws InterruptedException {
+        budget.take(bytes);
+        Failure why;
+        synchronized (this) {
+            why = ended;
+            if (!isOpen && why == null) {
+                waiting.add(new Waiting(System.nanoTime(), bytes, go, fail));
+                return;
+            }
+        }
+        budget.give(bytes);
+        if (why == null) {
+            go.run();
+        } else {
+            fail.accept(why);
+        }
+    }
+
+    /** Lets the waiting calls go on, and all later ones. One thread opens and closes the gate. */
+    void open() {
+        for (Waiting next = nextOrOpen(); next != null; next = nextOrOpen()) {
+            budget.give(next.bytes);
+            next.go.run();
+        }
+    }
+
+    private synchronized @Nullable Waiting nextOrOpen() {
+        isOpen = waiting.isEmpty() && ended == null;
+        return waiting.poll();
+    }
+
+    synchronized void close() {
+        isOpen = false;
+    }
+
+    /** Fails the calls that have waited since before a time. */
+    void failBefore(long nanos, Supplier<Failure> why) {
+        List<Waiting> failed = new ArrayList<>();
+        synchronized (this) {
+            while (!waiting.isEmpty() && waiting.element().sinceNanos - nanos <= 0) {
+                failed.add(waiting.remove());
+            }
+        }
+        for (Waiting call : failed) {
+            budget.give(call.bytes);
+            call.fail.accept(why.get());
+        }
+    }
+
+    /** Fails the waiting calls, and all later ones. */
+    void end(Failure why) {
+        synchronized (this) {
+            ended = why;
+            isOpen = false;
+        }
+        failBefore(System.nanoTime(), () -> why);
+    }
+}

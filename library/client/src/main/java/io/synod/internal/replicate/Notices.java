@@ -1,0 +1,39 @@
+package io.synod.internal.replicate;
+
+import io.synod.internal.Failure;
+import io.synod.internal.append.Appender;
+import io.synod.submission.ValueOutcome;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/** Submits the notices of one copy, or of an operator. It never waits, since notices take no room. Thread-safe. */
+final class Notices {
+
+    private final MachineEntry entries;
+    private final long caller;
+    private final Appender appender;
+
+    Notices(String name, long caller, Appender appender) {
+        this.entries = new MachineEntry(name);
+        this.caller = caller;
+        this.appender = appender;
+    }
+
+    /** Returns the instance that has the notice, or a {@link Failure}. */
+    CompletableFuture<Long> submit(Notice notice) {
+        CompletableFuture<Long> instance = new CompletableFuture<>();
+        appender.submitAside(entries.write(caller, notice), outcome -> {
+            if (outcome instanceof ValueOutcome.Decided decided) {
+                instance.complete(decided.instance());
+            } else {
+                instance.completeExceptionally(Objects.requireNonNull(Failure.of(outcome)));
+            }
+        });
+        return instance;
+    }
+
+    /** Submits a notice whose loss does no harm, because whoever waits for it asks again. */
+    void send(Notice notice) {
+        var unused = submit(notice);
+    }
+}

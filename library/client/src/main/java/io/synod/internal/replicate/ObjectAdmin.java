@@ -1,0 +1,101 @@
+package io.synod.internal.replicate;
+
+import io.synod.client.RefusalReason;
+import io.synod.internal.Failure;
+import io.synod.internal.append.Appender;
+import io.synod.internal.read.Learners;
+import io.synod.protocol.entry.ObjectLayout;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/** What an operator does to a replicated object, without its code. Each method throws a {@link Failure} if it is not done. */
+public final class ObjectAdmin {
+
+    private static final long LOOK_MILLIS = 200;
+
+    private final String name;
+    private final Learners learners;
+    private final SnapshotStore store;
+    private final Notices notices;
+
+    /** @throws IllegalArgumentException if the name is empty or too long */
+    public ObjectAdmin(String name, Appender appender, Learners learners) {
+        this.name = name;
+        this.learners = learners;
+        this.store = new SnapshotStore(learners, name);
+        this.notices = new Notices(name, new SecureRandom().nextLong(), appender);
+    }
+
+    /** Asks the running copies for a snapshot, and returns its instance. */
+    public long snapshot(Duration wait) throws InterruptedException {
+        long asked = submit(new Notice.SnapshotRequest());
+        for (long end = System.nanoTime() + wait.toNanos(); System.nanoTime() - end < 0; TimeUnit.MILLISECONDS
+                .sleep(LOOK_MILLIS)) {
+            SnapshotStore.Newest newest = requireDisks();
+            if (newest.instance() >= asked) {
+                return newest.instance();
+            }
+        }
+        throw new Failure.OutcomeUnknown("no snapshot of '" + name + "' has come within " + wait.toSeconds()
+                + " s. Only a running copy can take one; the application's log says why it does not");
+    }
+
+    /** Drops the object's state, and stops its copies; returns the instance. */
+    public long delete() throws IOException, InterruptedException {
+        SnapshotStore.Newest newest = store.askNewestOfAnyFormat();
+        if (newest != null) {
+            // This changes nothing, and is refused where the token is not an operator's or no learner answers.
+            store.storeSkips(submit(new Notice.Farewell()), store.skips(learners.all()));
+        }
+        long instance = submit(new Notice.Deletion());
+        if (newest != null) {
+            store.store(instance, new byte[0]);
+        }
+        return instance;
+    }
+
+    /** Has the copies that start from now on pass over the entry at a position. */
+    public void skip(long instance, int index) throws IOException, InterruptedException {
+        if (requireDisks().instance() >= instance && !hasLaterValue(instance, index)) {
+            throw new Failure.Refused(RefusalReason.MALFORMED,
+                    "a snapshot of '" + name + "' includes " + instance + ":" + index
+                            + ": a copy has got past that command, and copies that start now begin after it");
+        }
+        long now = submit(new Notice.Farewell());
+        if (instance >= now) {
+            throw new Failure.Refused(RefusalReason.MALFORMED, "the log has no instance " + instance + " yet");
+        }
+        Set<String> positions = new HashSet<>(store.skips(learners.all()));
+        positions.add(instance + ":" + index);
+        store.storeSkips(now, positions);
+    }
+
+    /** Returns whether the newest checkpoint has an entry after its snapshot, where a learner has appended it. */
+    private boolean hasLaterValue(long instance, int index) throws IOException, InterruptedException {
+        SnapshotStore.Snapshot newest = store.newest().snapshot();
+        return newest != null && ObjectLayout.read(newest.bytes()).later().stream()
+                .anyMatch(value -> value.instance() == instance && value.index() == index);
+    }
+
+    private SnapshotStore.Newest requireDisks() throws InterruptedException {
+        SnapshotStore.Newest newest = store.askNewest();
+        if (newest == null) {
+            throw new Failure.Refused(RefusalReason.MALFORMED,
+                    "the learners keep nothing on disk (paxos.learner.storage=memory)");
+        }
+        return newest;
+    }
+
+    private long submit(Notice notice) throws InterruptedException {
+        try {
+            return notices.submit(notice).get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof Failure failure ? failure : new Failure(String.valueOf(e.getCause()), e);
+        }
+    }
+}

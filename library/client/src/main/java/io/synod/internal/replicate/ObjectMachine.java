@@ -1,0 +1,427 @@
+package io.synod.internal.replicate;
+
+import io.synod.internal.Failure;
+import io.synod.internal.state.Fingerprint;
+import io.synod.internal.state.StateReader;
+import io.synod.internal.state.StateWriter;
+import java.util.Objects;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The deterministic state machine of one copy: the application's object, its active version, its time and timers, and a hash of all
+ * outcomes. Copies that were given the same entries are equal, whichever version's code they run. Only {@link #encode},
+ * {@link #activeNumber} and the questions about versions are thread-safe, and {@link #query} may run beside other queries.
+ */
+public final class ObjectMachine<T> {
+
+    /** This name stands before the generation of a command, and before a notice. Libraries without versions stop at it. */
+    static final String RESERVED = "#";
+
+    /** A snapshot begins with this byte. One of an earlier format begins with an even byte. */
+    private static final byte FORMAT = 3;
+
+    /** Is told what happens beside the state, on the thread that applies the entries. */
+    public interface Observer {
+
+        /** Observes nothing. */
+        Observer NONE = new Observer() {};
+
+        /** Takes an event that holds nothing of the state. */
+        default void emitted(Object event) {}
+
+        /** Says that a command has thrown; that of a timer has no caller. */
+        default void threw(String command, Exception failure, boolean isOfTimer) {}
+
+        /** Returns whether the present entry was in the log before this copy started. */
+        default boolean isReplay() {
+            return false;
+        }
+    }
+
+    /**
+     * The active version.
+     *
+     * @param generation counts the activations of the object, from 0
+     * @param previous the version before, in which commands may still be under way; null in generation 0
+     */
+    private record Active(int generation, BoundVersion version, @Nullable Schema previous) {}
+
+    /**
+     * A snapshot.
+     *
+     * @param check throws if the snapshot does not come back as it was; any thread may run it
+     */
+    public record Saved(byte[] bytes, Runnable check) {}
+
+    private final ObjectCopy<T> copy;
+    private final Observer observer;
+    private final ObjectTime time = new ObjectTime();
+    private final CommandScope commands = new CommandScope(this, true);
+    private final CommandScope queries = new CommandScope(this, false);
+
+    /** Is null until the log has defined the object's first version. */
+    private volatile @Nullable Active active;
+
+    private @Nullable BoundVersion previous;
+    private boolean isDeleted;
+    private long outcomes;
+    private long throwCount;
+    private volatile int bytes;
+
+    public ObjectMachine(ObjectCopy<T> copy, Observer observer) {
+        this.copy = copy;
+        this.observer = observer;
+        queries.execute(copy::keepInitialState);
+    }
+
+    public ObjectCopy<T> copy() {
+        return copy;
+    }
+
+    Observer observer() {
+        return observer;
+    }
+
+    ObjectTime time() {
+        return time;
+    }
+
+    /** Returns the active version; that of the code while there is none. */
+    BoundVersion version() {
+        Active now = active;
+        return now == null ? copy.own() : now.version;
+    }
+
+    /** Returns the number of the active version; that of the code while there is none. */
+    public int activeNumber() {
+        return version().schema().number();
+    }
+
+    /** Returns how often a version was activated after the first; -1 while there is no first. */
+    public int generation() {
+        Active now = active;
+        return now == null ? -1 : now.generation;
+    }
+
+    /** Returns whether this process's code is of a later version than the active one. */
+    public boolean isAhead() {
+        BoundVersion version = version();
+        return !version.additions().isEmpty() || version.schema().number() != copy.schema().number();
+    }
+
+    /** Returns whether this copy has all of the active version's state, which it lacks if its code has removed something. */
+    public boolean isWhole() {
+        return version().isKeptWhole();
+    }
+
+    /** Returns whether this process's code can run while a version is active. */
+    boolean canRun(Schema schema) {
+        try {
+            return copy.bind(schema).whyNotRunBy(copy.schema().number()) == null;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private BoundVersion bindToRun(Schema schema) {
+        BoundVersion version = copy.bind(schema);
+        String why = version.whyNotRunBy(copy.schema().number());
+        if (why != null) {
+            throw new IllegalArgumentException(why);
+        }
+        return version;
+    }
+
+    /**
+     * Returns a command as the log keeps it, in the active version.
+     *
+     * @throws Failure.NotActive if that version lacks the command, or something in its arguments
+     * @throws IllegalArgumentException if an argument cannot be stored
+     */
+    public byte[] encode(Invocation call) {
+        Active now = active;
+        byte[] command = copy.encode(now == null ? copy.own() : now.version, call);
+        if (now == null || now.generation == 0) {
+            return command;
+        }
+        StateWriter out = new StateWriter();
+        out.writeText(RESERVED);
+        out.writeNumber(now.generation);
+        out.writeRaw(command);
+        return out.toByteArray();
+    }
+
+    /**
+     * Runs the timers that are due, and then a command.
+     *
+     * @param stamp the time of the command's instance, or 0
+     * @param isAwaited whether anybody takes the result. Otherwise it is not copied, and must not be handed on
+     * @throws IllegalStateException if this copy does not know the command, or cannot go on after it
+     * @throws IllegalArgumentException if the command cannot be read
+     */
+    public CallResult apply(StateReader in, long stamp, boolean isAwaited) {
+        if (isDeleted) {
+            return new CallResult(null, new Failure("the object was deleted; the command has not run"));
+        }
+        tick(stamp);
+        String name = in.readText();
+        long generation = 0;
+        if (name.equals(RESERVED)) {
+            generation = in.readNumber();
+            name = in.readText();
+        }
+        Active now = active;
+        if (now == null || generation == now.generation) {
+            return run(copy.read(version(), name, in), isAwaited, false);
+        }
+        if (generation != now.generation - 1L || now.previous == null || !now.version.schema().has(name)) {
+            return new CallResult(null, new Failure.NotActive(
+                    "another version was activated while '" + name + "' was under way; it has not run"));
+        }
+        if (previous == null) {
+            previous = copy.bind(now.previous);
+        }
+        return run(copy.read(previous, name, in), isAwaited, false);
+    }
+
+    /** Moves the time on, and runs the timers that are due. */
+    public void tick(long stamp) {
+        if (active == null) {
+            // The snapshots of a library without versions have no time, so that begins with the first version.
+            return;
+        }
+        time.advance(stamp);
+        for (Timers.Timer due = time.timers().takeDue(time.millis()); due != null; due =
+                time.timers().takeDue(time.millis())) {
+            var unused = run(copy.read(version(), new StateReader(due.command())), false, true);
+        }
+    }
+
+    /** Passes over an entry, and over the timers that are due at it. */
+    void skip(long stamp) {
+        time.advance(stamp);
+        while (time.timers().nextMillis() <= time.millis()) {
+            var unused = time.timers().takeDue(time.millis());
+        }
+    }
+
+    private CallResult run(Invocation call, boolean isAwaited, boolean isOfTimer) {
+        Operation operation = call.operation();
+        CallResult result = commands.run(() -> copy.run(call));
+        Exception failure = result.failure();
+        BoundVersion version = version();
+        if (failure == null) {
+            outcomes = Fingerprint.next(outcomes,
+                    version.commands().getOrDefault(operation.name(), operation).hashOf(result.value()));
+        } else {
+            // Neither a message nor a class's name need be the same in all processes and versions.
+            outcomes = Fingerprint.next(outcomes, -1);
+            throwCount++;
+            observer.threw(operation.name(), failure, isOfTimer);
+        }
+        CallResult detached = isAwaited ? copy.detach(operation, result) : result;
+        copy.resetAdditions(version);
+        return detached;
+    }
+
+    /** Runs a query, whose arguments and result share nothing with the state. */
+    public CallResult query(Invocation call) {
+        Operation operation = call.operation();
+        Invocation own = new Invocation(operation, operation.copyArguments(call.arguments()));
+        return copy.detach(operation, queries.run(() -> copy.run(own)));
+    }
+
+    /** Returns a hash of a call's outcome that is the same at all copies which have the whole state, with the order of lists. */
+    public long hashOf(Invocation call, CallResult result) {
+        Exception failure = result.failure();
+        if (failure != null) {
+            return Objects.hash(failure.getClass().getSimpleName(), failure.getMessage());
+        }
+        return version().commands().getOrDefault(call.operation().name(), call.operation()).exactHashOf(result.value());
+    }
+
+    /**
+     * Makes a version the first one, unless there is one.
+     *
+     * @return whether it did
+     * @throws IllegalArgumentException if this process's code cannot run that version
+     */
+    public boolean define(Schema schema) {
+        if (active != null) {
+            return false;
+        }
+        active = new Active(0, bindToRun(schema), null);
+        isDeleted = false;
+        outcomes = 0;
+        throwCount = 0;
+        copy.resetAdditions(version());
+        return true;
+    }
+
+    /**
+     * Makes a version the active one, unless another was activated since a generation. What is new gets its initial values, and the
+     * migration runs.
+     *
+     * @return whether it did
+     * @throws IllegalArgumentException if this process's code cannot run that version
+     * @throws IllegalStateException if the migration fails
+     */
+    public boolean activate(int generation, Schema schema, long stamp) {
+        Active before = active;
+        if (before == null || before.generation != generation) {
+            return false;
+        }
+        BoundVersion next = bindToRun(schema);
+        time.advance(stamp);
+        copy.dropAdditions(before.version);
+        time.timers().rewrite(command -> rewritten(command, before.version, next));
+        active = new Active(generation + 1, next, before.version.schema());
+        previous = before.version;
+        outcomes = 0;
+        throwCount = 0;
+        commands.execute(() -> copy.migrate(before.version.schema().number(), schema.number()));
+        copy.resetAdditions(next);
+        return true;
+    }
+
+    private byte @Nullable [] rewritten(byte[] command, BoundVersion from, BoundVersion to) {
+        return to.schema().has(new StateReader(command).readText())
+                ? copy.encode(to, copy.read(from, new StateReader(command))) : null;
+    }
+
+    /**
+     * Runs the activation of this process's version, and takes it back.
+     *
+     * @throws RuntimeException if the activation would stop the copies
+     */
+    void tryActivation() {
+        ObjectMachine<T> trial = new ObjectMachine<>(copy, Observer.NONE);
+        byte[] before = save(true).bytes;
+        try {
+            trial.restore(before, null);
+            trial.activate(generation(), copy.schema(), time.millis());
+            trial.save().check.run();
+        } finally {
+            trial.restore(before, null);
+        }
+    }
+
+    /** Makes this process's version the first one of the present state, for a copy that has no log. */
+    public void adopt() {
+        if (isAhead()) {
+            activate(generation(), copy.schema(), time.millis());
+        }
+        time.timers().rewrite(command -> rewritten(command, version(), copy.own()));
+        active = new Active(0, copy.own(), null);
+    }
+
+    /** Returns the hash of all outcomes since the version was activated. */
+    public long outcomes() {
+        return outcomes;
+    }
+
+    /** Returns how many of those outcomes were exceptions. */
+    long throwCount() {
+        return throwCount;
+    }
+
+    /** Returns a hash of the timers and, unless the object writes its own snapshots, of its fields. */
+    public long fingerprint() {
+        return Fingerprint.next(time.timers().fingerprint(), copy.fingerprint(version()));
+    }
+
+    /** Returns the size of the snapshot that was written or restored last. Any thread may call it. */
+    int bytes() {
+        return bytes;
+    }
+
+    /**
+     * Returns the whole state, in the active version.
+     *
+     * @throws IllegalArgumentException if the state cannot be stored
+     */
+    public Saved save() {
+        return save(false);
+    }
+
+    private Saved save(boolean isLenient) {
+        Active now = Objects.requireNonNull(active);
+        StateWriter out = new StateWriter();
+        out.writeByte(FORMAT);
+        out.writeNumber(now.generation);
+        now.version.schema().write(out);
+        if (now.previous != null) {
+            now.previous.write(out);
+        }
+        out.writeLong(outcomes);
+        out.writeNumber(throwCount);
+        time.write(out);
+        int fieldsAt = out.length();
+        out.writeRaw(queries.run(() -> copy.save(now.version, isLenient)));
+        byte[] all = out.toByteArray();
+        bytes = all.length;
+        long fingerprint = copy.fingerprint(now.version);
+        return new Saved(all, () -> copy.requireRestorable(now.version,
+                new StateReader(all, fieldsAt, all.length - fieldsAt), fingerprint));
+    }
+
+    /** Returns whether the bytes of an object's fields are what {@link #save} writes, and not of an earlier format. */
+    public static boolean isSnapshot(byte[] bytes) {
+        return bytes.length > 0 && bytes[0] == FORMAT;
+    }
+
+    /**
+     * Takes over what {@link #save} wrote, at a copy of any version.
+     *
+     * @param order draws the order of the elements of unordered sets and maps; null for the stored order
+     * @throws IllegalArgumentException if this process's code cannot run the snapshot's version, or the bytes are damaged
+     */
+    public void restore(byte[] snapshot, @Nullable Random order) {
+        StateReader in = order == null ? new StateReader(snapshot) : StateReader.shuffling(snapshot, order);
+        if (in.readByte() != FORMAT) {
+            throw new IllegalArgumentException("it was written by a later version of this library");
+        }
+        int generation = (int) in.readNumber();
+        BoundVersion version = bindToRun(Schema.read(in));
+        active = new Active(generation, version, generation == 0 ? null : Schema.read(in));
+        previous = null;
+        isDeleted = false;
+        outcomes = in.readLong();
+        throwCount = in.readNumber();
+        time.read(in);
+        bytes = snapshot.length;
+        queries.execute(() -> copy.restore(version, in));
+    }
+
+    /** Takes over a state that describes no version: one of formats 1 and 2, or what an object that writes its own snapshots wrote. */
+    public void restoreFormer(byte[] snapshot, @Nullable Random order) {
+        forget();
+        bytes = snapshot.length;
+        queries.execute(() -> copy.restoreFormer(snapshot, order));
+    }
+
+    /** Returns to the state before the first entry. */
+    void reset() {
+        forget();
+        queries.execute(copy::reset);
+    }
+
+    /** Returns to the state before the first entry, and runs no command until a version is defined again. */
+    void delete() {
+        reset();
+        isDeleted = true;
+    }
+
+    private void forget() {
+        active = null;
+        previous = null;
+        isDeleted = false;
+        time.clear();
+    }
+
+    /** Returns the object's own state in bytes that are the same for equal states, unless it writes its own snapshots. */
+    public byte[] saveCanonical() {
+        return queries.run(copy::saveCanonical);
+    }
+}

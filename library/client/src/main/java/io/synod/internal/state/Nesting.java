@@ -1,0 +1,56 @@
+package io.synod.internal.state;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+
+/**
+ * Counts how deep a walk through objects is. Long chains of objects would overflow the stack, so the walk continues on a thread with
+ * a large stack while the former thread waits.
+ */
+final class Nesting {
+
+    /** So many levels fit into any thread's stack. */
+    private static final int ON_FIRST_THREAD = 100;
+
+    private static final int ON_OTHER_THREADS = 50_000;
+
+    /** The system gives a stack only the memory that it uses. */
+    private static final long STACK_BYTES = 128L << 20;
+
+    private final int depthMax;
+    private int depth;
+
+    Nesting(int depthMax) {
+        this.depthMax = depthMax;
+    }
+
+    int depth() {
+        return depth;
+    }
+
+    /** Runs the next level of the walk. */
+    <T> T deeper(Supplier<T> level) {
+        if (++depth > depthMax) {
+            throw new IllegalArgumentException("objects are nested deeper than " + depthMax + ", or hold themselves");
+        }
+        T result = depth % ON_OTHER_THREADS == ON_FIRST_THREAD ? onAnotherThread(level) : level.get();
+        depth--;
+        return result;
+    }
+
+    private static <T> T onAnotherThread(Supplier<T> level) {
+        try {
+            return CompletableFuture.supplyAsync(level, task -> Thread.ofPlatform().name("synod-deep-state").daemon()
+                    .stackSize(STACK_BYTES).start(task)).join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RuntimeException failure) {
+                throw failure;
+            }
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e;
+        }
+    }
+}

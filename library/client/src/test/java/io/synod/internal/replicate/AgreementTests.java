@@ -1,0 +1,69 @@
+package io.synod.internal.replicate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class AgreementTests {
+
+    private static final long SELF = 5;
+    private static final long LATE = Agreement.REPORTS_NANOS;
+
+    private final Agreement agreement = new Agreement(SELF);
+
+    /** Returns whether this copy, with a digest of 1 after so many exceptions, is found wrong beside others. */
+    private boolean isWrong(long throwCount, Notice.Report... others) {
+        LongStream.range(0, others.length).forEach(other -> agreement.heardOf(10 + other));
+        var _ = agreement.begin(new Notice.Report(7, 1L, throwCount), 0);
+        for (int other = 0; other < others.length; other++) {
+            assertThat(agreement.judge(0)).as("before all have reported").isZero();
+            agreement.onReport(10 + other, others[other]);
+        }
+        return agreement.judge(0) == 7;
+    }
+
+    @Test
+    void aMajorityIsRightEvenIfItHasThrown() {
+        assertThat(isWrong(0, new Notice.Report(7, 2L, 1), new Notice.Report(7, 2L, 1))).isTrue();
+    }
+
+    @Test
+    void ofTwoTheOneThatHasThrownIsWrong() {
+        assertThat(isWrong(1, new Notice.Report(7, 2L, 0))).isTrue();
+    }
+
+    @Test
+    void aCopyThatCannotBeComparedHasNoVote() {
+        assertThat(isWrong(1, new Notice.Report(7, null, 0), new Notice.Report(7, null, 0))).isFalse();
+    }
+
+    @Test
+    void answersWaitAfterTheFirstExceptionFromAPlaceButNotForCopiesThatWereSilent() {
+        agreement.heardOf(10);
+        assertThat(agreement.threw(6, "here")).isTrue();
+        CompletableFuture<Void> answer = agreement.hold();
+        var _ = agreement.begin(new Notice.Report(7, 1L, 1), 0);
+
+        agreement.judge(LATE - 1);
+        assertThat(answer).isNotDone();
+        agreement.judge(LATE);
+        assertThat(answer).isCompleted();
+
+        assertThat(agreement.threw(8, "here")).isFalse();
+        assertThat(agreement.threw(9, "elsewhere")).isTrue();
+        assertThat(agreement.hold()).isNull();
+    }
+
+    @Test
+    void aLateReportStillCounts() {
+        var _ = agreement.begin(new Notice.Report(7, 1L, 1), 0);
+        assertThat(agreement.judge(0)).isZero();
+
+        agreement.onReport(10, new Notice.Report(7, 2L, 0));
+
+        assertThat(agreement.hold()).isNotNull();
+        assertThat(agreement.judge(LATE)).isEqualTo(7);
+    }
+}
