@@ -1,5 +1,7 @@
 package io.synod.client;
 
+import io.synod.protocol.message.KeyLocated;
+
 import io.synod.role.Effects;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
@@ -120,6 +122,9 @@ final class Outcomes {
         Locator.Delivery delivery = keyed.question.delivery();
         if (delivery == null) {
             return keyed.unknown;
+        }
+        if (delivery.value().equals(KeyLocated.CONFLICT)) {
+            return new ClientOutput.Refused(outcome.lane(), outcome.firstSerial(), 1, RefusalReason.CONFLICT);
         }
         long instance = rules.instanceOfKey(delivery.instance(), outcome.instance());
         if (instance > outcome.instance()) {

@@ -3,7 +3,7 @@ package io.synod.client;
 import io.synod.protocol.message.SubmitRefused;
 
 /**
- * Says why a value is certainly not delivered, now or later. Except for {@link #SESSION_ENDED} and {@link #KEY_OF_ANOTHER_VALUE} the value is
+ * Says why a value is certainly not delivered, now or later. Except for {@link #SESSION_ENDED}, {@link #KEY_OF_ANOTHER_VALUE} and {@link #CONFLICT} the value is
  * not in the log and never will be. The library, the command line, HTTP and the WebSocket each translate this one type for their users.
  */
 public enum RefusalReason {
@@ -21,6 +21,9 @@ public enum RefusalReason {
     SESSION_ENDED,
     /** Its idempotency key is remembered with another value. */
     KEY_OF_ANOTHER_VALUE,
+    /** It is an append of which a condition failed, or a consumer could not be moved. */
+    CONFLICT,
+
     /** Too many values waited at the client, which did not take this one. */
     QUEUE_FULL,
     /** The client node has stopped or failed, and did not take the value. */

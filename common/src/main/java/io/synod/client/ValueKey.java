@@ -3,6 +3,7 @@ package io.synod.client;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Digest;
 import io.synod.protocol.entry.QuotedKey;
+import io.synod.protocol.stream.AtomicAppend;
 
 /**
  * The idempotency key of a value, under which it is delivered once, however often and by however many clients it is submitted.
@@ -14,6 +15,7 @@ import io.synod.protocol.entry.QuotedKey;
 public record ValueKey(Bytes key, Digest digest, Digest value) {
 
     public static ValueKey of(Bytes key, Bytes value) {
-        return new ValueKey(key, Digest.of(QuotedKey.bare(key)), Digest.of(value));
+        AtomicAppend append = AtomicAppend.read(value);
+        return new ValueKey(key, Digest.of(QuotedKey.bare(key)), append == null ? Digest.of(value) : append.identity());
     }
 }

@@ -149,6 +149,12 @@ final class Delivery {
         if (locate.instance() > state.position()) {
             return null;
         }
+        AppendVerdicts.Verdict verdict = state.sessions().verdicts().find(locate.session(), locate.number());
+        if (verdict != null) {
+            return new KeyLocated(locate.instance(), locate.session(), locate.number(), verdict.place().instance(),
+                    verdict.place().index(),
+                    verdict.holds() ? Digest.NONE : KeyLocated.CONFLICT);
+        }
         RememberedKeys.Remembered known = state.sessions().keys().find(locate.key());
         return new KeyLocated(
                 locate.instance(),

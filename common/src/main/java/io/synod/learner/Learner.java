@@ -675,4 +675,9 @@ public final class Learner implements Role {
                         + ", which it needs next: another learner must give it"
                 : null;
     }
+
+    /** Returns the log's state, which only the loop's thread may look at. */
+    public LogState logState() {
+        return delivery.state();
+    }
 }

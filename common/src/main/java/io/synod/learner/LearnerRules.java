@@ -6,6 +6,8 @@ import io.synod.protocol.SessionLimits;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
+import io.synod.protocol.stream.Place;
+import io.synod.protocol.stream.StreamLimits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -123,5 +125,49 @@ class LearnerRules {
     /** Returns whether more than learners may buffer waits for values before it (rule L2). */
     boolean exceedsBuffered(long cost) {
         return cost > SessionLimits.BUFFERED_TOTAL_BYTES_MAX;
+    }
+
+    /** Returns of how many streams the last position is remembered. All learners of a log must agree on it (rule T5). */
+    int streamsRemembered() {
+        return StreamLimits.REMEMBERED_STREAMS;
+    }
+
+    /** Returns the floor after a stream was forgotten that ended at a place: that place, since the stream has a value there (rule T5). */
+    Place floorAfter(Place floor, Place dropped) {
+        return dropped;
+    }
+
+    /** Returns the floor that a learner begins with, given that of a snapshot (rule T11). */
+    Place restoredFloor(Place floor) {
+        return floor;
+    }
+
+    /** Returns whether a condition holds on a stream that is not remembered: only above the floor (rule T5). */
+    boolean holdsForForgotten(Place since, Place floor) {
+        return floor.isBefore(since);
+    }
+
+    /** Returns whether an append that arrives before its turn is judged at once: never, since values before it may change its streams (rule T1). */
+    boolean judgesOnArrival() {
+        return false;
+    }
+
+    /** Returns whether an append's key is looked at before its conditions: always, or a repeat would fail on its own values (rule T4). */
+    boolean looksAtKeyFirst() {
+        return true;
+    }
+
+    /** Returns whether an append moves its consumers: only if it holds (rule T3). */
+    boolean moves(boolean holds) {
+        return holds;
+    }
+
+    /**
+     * Returns how many values of an append that holds are delivered: all, since it has one number in its session (rule T2).
+     *
+     * @param window how many numbers its session may have outstanding
+     */
+    int valuesDelivered(int values, int window) {
+        return values;
     }
 }

@@ -7,7 +7,7 @@ import io.synod.protocol.message.PrefixHash;
 import java.util.List;
 
 /**
- * The state that the decided log leads to up to a position: the session table, the idempotency keys, the protocol level and the rolling hash. It follows
+ * The state that the decided log leads to up to a position: the session table, the idempotency keys, the ends of streams, the consumers, the protocol level and the rolling hash. It follows
  * from the log only, so it can be snapshotted, handed over, and built again from a snapshot and the log after it.
  *
  * <p>Inside a client it follows only that client's sessions, and is neither snapshotted nor compared. Not thread-safe.
@@ -56,10 +56,10 @@ public final class LogState {
     }
 
     static LogState of(LearnerSnapshot snapshot, LearnerRules rules) {
-        SnapshotCodec.Content content = SnapshotCodec.read(snapshot.state());
+        SnapshotCodec.Content content = SnapshotCodec.read(snapshot.state(), rules);
         LogState state = new LogState(
                 SessionTable.restored(content.limits(), rules.restoredSessions(content.sessions()),
-                        new RememberedKeys(rules.restoredKeys(content.keys())), rules),
+                        new RememberedKeys(rules.restoredKeys(content.keys())), content.streams(), rules),
                 new RollingHash(content.hash(), content.kept()),
                 false,
                 snapshot.instance(),
@@ -109,7 +109,8 @@ public final class LogState {
             values += runs.get(i).count();
         }
         if (!ownSessions) {
-            hash.add(instance, checksum, runs);
+            StreamTable streams = sessions.streams();
+            hash.add(instance, streams == null ? checksum : checksum ^ streams.hash(), runs);
         }
         return runs;
     }
@@ -127,6 +128,17 @@ public final class LogState {
     /** How many values were delivered up to the position. */
     public long values() {
         return values;
+    }
+
+    /** Returns the protocol level at which the last instance was read. */
+    public int level() {
+        return level.present();
+    }
+
+    /** Returns the consumers, by their names. */
+    public List<ConsumerPosition> consumers() {
+        StreamTable streams = sessions.streams();
+        return streams == null ? List.of() : List.copyOf(streams.consumers());
     }
 
     /** Returns a snapshot of the state as it is now. */

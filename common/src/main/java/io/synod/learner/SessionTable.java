@@ -8,6 +8,8 @@ import io.synod.protocol.SessionLimits;
 import io.synod.protocol.entry.EntryReader;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.entry.ValueBlocks;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Place;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -57,6 +59,10 @@ final class SessionTable {
     private final TreeSet<Session> waiting = new TreeSet<>(LONGEST_WAITING);
     private final RememberedKeys keys;
     private final Counters counters = new Counters();
+    private final AppendVerdicts verdicts = new AppendVerdicts();
+
+    /** Is null until the log has had an append, and inside a client. */
+    private @Nullable StreamTable streams;
 
     private SessionLimits limits;
     private long bufferedCost;
@@ -68,6 +74,7 @@ final class SessionTable {
     // Of the instance that is applied now.
     private int level = Levels.OLDEST;
     private boolean envelopes;
+    private Bytes applied = Bytes.EMPTY;
     private long instance;
     private int index;
     private boolean indexKnown;
@@ -89,8 +96,10 @@ final class SessionTable {
 
     /** The table that a snapshot remembers. */
     static SessionTable restored(
-            SessionLimits limits, List<Session> open, RememberedKeys keys, LearnerRules rules) {
+            SessionLimits limits, List<Session> open, RememberedKeys keys, @Nullable StreamTable streams,
+            LearnerRules rules) {
         SessionTable table = new SessionTable(limits, null, keys, rules);
+        table.streams = streams;
         for (Session session : open) {
             table.add(session);
         }
@@ -124,6 +133,16 @@ final class SessionTable {
         return keys;
     }
 
+    /** What is known of streams and consumers; null until the log has had an append. */
+    @Nullable
+    StreamTable streams() {
+        return streams;
+    }
+
+    AppendVerdicts verdicts() {
+        return verdicts;
+    }
+
     /** The open sessions, in the order in which they were opened. */
     Collection<Session> open() {
         return sessions.values();
@@ -149,6 +168,7 @@ final class SessionTable {
      */
     List<Run> apply(long appliedInstance, Bytes batch) {
         instance = appliedInstance;
+        applied = batch;
         index = 0;
         indexKnown = true;
         sessionsCostBefore = sessionsCost;
@@ -294,6 +314,9 @@ final class SessionTable {
         long firstNew = rules.firstNew(next);
         if (values.endNumber() <= firstNew) {
             counters.duplicates += values.count();
+        } else if (rules.waits(values.firstNumber(), next) && rules.judgesOnArrival()
+                && appendIn(values, key) != null) {
+            deliver(values, key);
         } else if (rules.waits(values.firstNumber(), next)) {
             session.leaveOut(values, leftOutBytes);
             if (mayExceedBuffered(session, values)) {
@@ -318,22 +341,67 @@ final class SessionTable {
     }
 
     private void deliver(LogEntry.Values values, @Nullable Digest key) {
-        if (key != null && uses == null && !isFirst(key, values)) {
+        AtomicAppend append = appendIn(values, key);
+        if (append != null && key != null) {
+            judge(append, values, key);
+            return;
+        }
+        if (key != null && uses == null && !isFirst(key, Digest.of(onlyValueOf(values)))) {
             return;
         }
         // Whether a value with a key is among the deliveries is not known inside a client.
         indexKnown &= uses == null || key == null;
+        add(values);
+    }
+
+    private void add(LogEntry.Values values) {
         if (runs.isEmpty()) {
             runs = new ArrayList<>();
         }
-        runs.add(new Run(values.session(), values.firstNumber(), values.count(),
-                indexKnown ? index : Run.INDEX_UNKNOWN, values.body()));
+        runs.add(new Run(values.session(), values.firstNumber(), values.count(), indexKnown ? index : Run.INDEX_UNKNOWN,
+                values.body()));
+        if (streams != null) {
+            streams.delivered(values.body(), instance, index);
+        }
         index += values.count();
     }
 
+    private static Bytes onlyValueOf(LogEntry.Values single) {
+        return ValueBlocks.valuesIn(single.body()).iterator().next();
+    }
+
+    /** Returns the append that a value with a key is; null for any other value, below level 3, and inside a client. */
+    private @Nullable AtomicAppend appendIn(LogEntry.Values values, @Nullable Digest key) {
+        return key == null || uses != null || level < Levels.LINKS ? null : AtomicAppend.read(onlyValueOf(values));
+    }
+
+    /** Reaches the verdict of an append whose turn has come (rules T1 to T4). Its values all have the append's one number. */
+    private void judge(AtomicAppend append, LogEntry.Values single, Digest key) {
+        if (streams == null) {
+            // No stream is remembered yet, so any may have a value just before this place.
+            streams = new StreamTable(new Place(instance, index - 1), rules);
+        }
+        StreamTable table = streams;
+        boolean holds = table.holds(append);
+        boolean isRepeat = append.hasKey() && keys.find(key) != null && rules.looksAtKeyFirst();
+        if (append.hasKey() && (holds || isRepeat) && !isFirst(key, append.identity())) {
+            return;
+        }
+        if (!holds || !append.hasKey()) {
+            verdicts.add(single.session(), single.firstNumber(),
+                    new AppendVerdicts.Verdict(new Place(instance, index), holds));
+        }
+        if (rules.moves(holds)) {
+            append.moves().forEach(move -> table
+                    .move(new ConsumerPosition(move.consumer(), move.to(), LogEntry.Timestamp.of(applied))));
+        }
+        int count = holds ? rules.valuesDelivered(append.values().size(), limits.windowMax()) : 0;
+        append.values().subList(0, count)
+                .forEach(value -> add(new LogEntry.Values(single.session(), single.firstNumber(), 1, value)));
+    }
+
     /** Whether a value is the first under its key, which is remembered for it then. */
-    private boolean isFirst(Digest key, LogEntry.Values single) {
-        Digest value = Digest.of(ValueBlocks.valuesIn(single.body()).iterator().next());
+    private boolean isFirst(Digest key, Digest value) {
         RememberedKeys.Remembered known = keys.find(key);
         if (known != null && !rules.deliversKeyAgain()) {
             keys.use(known, instance);

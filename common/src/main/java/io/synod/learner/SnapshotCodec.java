@@ -8,17 +8,20 @@ import io.synod.protocol.SessionId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.message.PrefixHash;
+import io.synod.protocol.stream.Place;
+import io.synod.protocol.stream.StreamLimits;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of a {@link LogState}, big-endian. Format 3 is written until the log names a protocol level above 2, so that earlier builds read it; then format 4, which has the level. Format 2, which is read too, has no instance since which values are buffered:
+ * The bytes of a {@link LogState}, big-endian. Format 3 is written until the log names a protocol level above 2, so that earlier builds read it; then format 4, which has the level, and from the first append on format 5. Format 2, which is read too, has no instance since which values are buffered:
  *
  * <pre>
  *   format 4
- *   in format 4: level 1, next level 1, its first instance 8
+ *   from format 4 on: level 1, next level 1, its first instance 8
  *   values delivered 8, rolling hash 8
  *   kept hashes: how many 4, each: instance 8, hash 8
  *   limits: sessions 4, window 4, expiry 8, keys 4
@@ -27,10 +30,13 @@ import java.util.List;
  *     it has one, and as many bytes
  *   keys, the longest unused first: how many 4, each: digest 16, digest of the value 16, delivered at instance 8, index 4,
  *     used 8
+ *   in format 5: the floor 12; consumers: how many 4, each: length of the name 1, name, position 12, time of the last move 8;
+ *     streams, the longest unwritten first: how many 4, each: hash 8, last position 12
  * </pre>
  */
 final class SnapshotCodec {
 
+    private static final int FORMAT_WITH_STREAMS = 5;
     private static final int FORMAT_WITH_LEVEL = 4;
     private static final int FORMAT = 3;
     private static final int FORMAT_WITHOUT_SINCE = 2;
@@ -42,6 +48,9 @@ final class SnapshotCodec {
     private static final int DIGEST_BYTES = 2 * Long.BYTES;
     static final int KEY_BYTES = 2 * DIGEST_BYTES + 2 * Long.BYTES + Integer.BYTES;
 
+    static final int STREAM_BYTES = Long.BYTES + Place.BYTES;
+    private static final int CONSUMER_BYTES_MIN = 1 + Place.BYTES + Long.BYTES;
+
     /** What was read. */
     record Content(
             LogLevel level,
@@ -50,15 +59,18 @@ final class SnapshotCodec {
             List<PrefixHash> kept,
             SessionLimits limits,
             List<Session> sessions,
-            List<Remembered> keys) {}
+            List<Remembered> keys,
+            @Nullable StreamTable streams) {}
 
     private SnapshotCodec() {}
 
     /** How many bytes a snapshot has at most, told without a look at each session. */
     static long lengthMax(RollingHash hash, SessionTable table) {
+        StreamTable streams = table.streams();
         // What buffered values cost is more than what is written of them.
         return headLength(hash) + (long) SESSION_BYTES * table.size() + table.bufferedCost()
-                + Integer.BYTES + (long) KEY_BYTES * table.keys().size();
+                + Integer.BYTES + (long) KEY_BYTES * table.keys().size()
+                + (streams == null ? 0 : streamsHeadLengthMax(streams) + (long) STREAM_BYTES * streams.ends().size());
     }
 
     static int headLength(RollingHash hash) {
@@ -74,7 +86,8 @@ final class SnapshotCodec {
         if (level.equals(LogLevel.FIRST)) {
             out.putInt(FORMAT);
         } else {
-            out.putInt(FORMAT_WITH_LEVEL).put((byte) level.present()).put((byte) level.next()).putLong(level.start());
+            out.putInt(table.streams() == null ? FORMAT_WITH_LEVEL : FORMAT_WITH_STREAMS).put((byte) level.present())
+                    .put((byte) level.next()).putLong(level.start());
         }
         out.putLong(values).putLong(hash.current());
         List<PrefixHash> kept = hash.kept();
@@ -113,6 +126,37 @@ final class SnapshotCodec {
         out.putLong(key.instance).putInt(key.index).putLong(key.used);
     }
 
+    static int streamsHeadLengthMax(StreamTable streams) {
+        return Place.BYTES + 2 * Integer.BYTES
+                + streams.consumers().size() * (CONSUMER_BYTES_MIN + StreamLimits.NAME_BYTES_MAX);
+    }
+
+    /** Writes all of a table that stands before the ends of its streams, and how many those are. */
+    static void writeHead(StreamTable streams, ByteBuffer out) {
+        streams.floor().writeTo(out);
+        out.putInt(streams.consumers().size());
+        for (ConsumerPosition consumer : streams.consumers()) {
+            Bytes name = Bytes.ofUtf8(consumer.name());
+            name.writeTo(out.put((byte) name.length()));
+            consumer.position().writeTo(out);
+            out.putLong(consumer.movedMillis());
+        }
+        out.putInt(streams.ends().size());
+    }
+
+    private static StreamTable streams(ByteBuffer in, LearnerRules rules) {
+        StreamTable streams = new StreamTable(rules.restoredFloor(Place.read(in)), rules);
+        for (int left = count(in, CONSUMER_BYTES_MIN, StreamLimits.CONSUMERS_MAX); left > 0; left--) {
+            byte[] name = new byte[Byte.toUnsignedInt(in.get())];
+            in.get(name);
+            streams.move(new ConsumerPosition(Bytes.wrap(name).utf8(), Place.read(in), in.getLong()));
+        }
+        for (int left = count(in, STREAM_BYTES, rules.streamsRemembered()); left > 0; left--) {
+            streams.end(in.getLong(), Place.read(in));
+        }
+        return streams;
+    }
+
     private static void write(Digest digest, ByteBuffer out) {
         out.putLong(digest.high()).putLong(digest.low());
     }
@@ -122,17 +166,17 @@ final class SnapshotCodec {
      *
      * @throws IllegalArgumentException if it is damaged or of another format
      */
-    static Content read(Bytes bytes) {
+    static Content read(Bytes bytes, LearnerRules rules) {
         ByteBuffer in = bytes.buffer();
         try {
             int format = in.getInt();
-            if (format < FORMAT_WITHOUT_SINCE || format > FORMAT_WITH_LEVEL) {
+            if (format < FORMAT_WITHOUT_SINCE || format > FORMAT_WITH_STREAMS) {
                 throw new IllegalArgumentException(
                         "a snapshot of format " + format + "; this build reads " + FORMAT_WITHOUT_SINCE
-                                + " to " + FORMAT_WITH_LEVEL);
+                                + " to " + FORMAT_WITH_STREAMS);
             }
             LogLevel level =
-                    format == FORMAT_WITH_LEVEL ? new LogLevel(in.get(), in.get(), in.getLong()) : LogLevel.FIRST;
+                    format >= FORMAT_WITH_LEVEL ? new LogLevel(in.get(), in.get(), in.getLong()) : LogLevel.FIRST;
             long values = in.getLong();
             long hash = in.getLong();
             List<PrefixHash> kept = new ArrayList<>();
@@ -148,10 +192,11 @@ final class SnapshotCodec {
             for (int left = count(in, KEY_BYTES, limits.keysMax()); left > 0; left--) {
                 keys.add(new Remembered(digest(in), digest(in), in.getLong(), in.getInt(), in.getLong()));
             }
+            StreamTable streams = format == FORMAT_WITH_STREAMS ? streams(in, rules) : null;
             if (in.hasRemaining()) {
                 throw new IllegalArgumentException("a snapshot with " + in.remaining() + " bytes too many");
             }
-            return new Content(level, values, hash, kept, limits, sessions, keys);
+            return new Content(level, values, hash, kept, limits, sessions, keys, streams);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("a snapshot that is too short", e);
         }

@@ -3,11 +3,14 @@ package io.synod.learner;
 import io.synod.learner.RememberedKeys.Remembered;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
+import io.synod.protocol.stream.Place;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a snapshot in slices, so that no round of the loop is long: one of two million keys takes longer than a leader may be silent. Until
@@ -26,10 +29,16 @@ final class SnapshotWriter {
     private Iterator<Session.Buffered> buffered = Collections.emptyIterator();
     private boolean inKeys;
 
+    /** The table of streams until its head is written; null if there is none. */
+    private @Nullable StreamTable streams;
+
+    private Iterator<Map.Entry<Long, Place>> ends = Collections.emptyIterator();
+
     SnapshotWriter(LogLevel level, long values, RollingHash hash, SessionTable table) {
         sessions = table.open().iterator();
         keys = table.keys().all().iterator();
         keyCount = table.keys().size();
+        streams = table.streams();
         out = ByteBuffer.allocate(SnapshotCodec.headLength(hash));
         SnapshotCodec.writeHead(level, values, hash, table, out);
     }
@@ -61,6 +70,9 @@ final class SnapshotWriter {
             buffered = session.buffered().iterator();
             return SnapshotCodec.SESSION_BYTES;
         }
+        if (inKeys && !keys.hasNext()) {
+            return writeOfStreams();
+        }
         if (inKeys) {
             SnapshotCodec.write(keys.next(), roomFor(SnapshotCodec.KEY_BYTES));
             return SnapshotCodec.KEY_BYTES;
@@ -68,6 +80,20 @@ final class SnapshotWriter {
         inKeys = true;
         roomFor(Integer.BYTES).putInt(keyCount);
         return Integer.BYTES;
+    }
+
+    private int writeOfStreams() {
+        StreamTable table = streams;
+        if (table != null) {
+            int length = SnapshotCodec.streamsHeadLengthMax(table);
+            SnapshotCodec.writeHead(table, roomFor(length));
+            ends = table.ends().entrySet().iterator();
+            streams = null;
+            return length;
+        }
+        Map.Entry<Long, Place> end = ends.next();
+        end.getValue().writeTo(roomFor(SnapshotCodec.STREAM_BYTES).putLong(end.getKey()));
+        return SnapshotCodec.STREAM_BYTES;
     }
 
     private ByteBuffer roomFor(int length) {
@@ -83,7 +109,7 @@ final class SnapshotWriter {
     }
 
     private boolean isComplete() {
-        return inKeys && !keys.hasNext();
+        return inKeys && !keys.hasNext() && streams == null && !ends.hasNext();
     }
 
     /** Returns the snapshot; called once, when it is complete. */

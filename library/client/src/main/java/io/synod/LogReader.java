@@ -2,9 +2,7 @@ package io.synod;
 
 import io.synod.internal.Failure;
 import io.synod.internal.read.LogFeed;
-import io.synod.protocol.LogId;
-import io.synod.protocol.entry.ObjectLayout;
-import java.nio.ByteBuffer;
+import io.synod.protocol.stream.Place;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -23,7 +21,8 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
 
     private final LogFeed feed;
     private final Codec<T> codec;
-    private final ArrayDeque<Entry<byte[]>> read = new ArrayDeque<>();
+    private final Entries entries = new Entries();
+    private final ArrayDeque<StreamEntry<byte[]>> read = entries.all();
     private volatile boolean closed;
 
     LogReader(LogFeed feed, Codec<T> codec) {
@@ -40,6 +39,19 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
      * @throws SynodException if no learner lets it be read
      */
     public @Nullable Entry<T> poll(Duration wait) throws InterruptedException {
+        StreamEntry<T> entry = pollEntry(wait);
+        return entry == null ? null : new Entry<>(entry.position(), entry.value());
+    }
+
+    /** Returns where this reader goes on, which moves also while no value is for it; null until a learner has sent something. */
+    public @Nullable Position position() {
+        Place next = feed.next();
+        return !read.isEmpty() ? read.getFirst().position()
+                : next == null ? null : Position.of(feed.log(), next.instance(), next.index());
+    }
+
+    /** As {@link #poll}, with the value's time, streams and headers. */
+    public @Nullable StreamEntry<T> pollEntry(Duration wait) throws InterruptedException {
         long deadline = System.nanoTime() + wait.toNanos();
         while (read.isEmpty() && !closed) {
             long left = deadline - System.nanoTime();
@@ -50,34 +62,15 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
                 return null;
             }
         }
-        Entry<byte[]> next = closed ? null : read.pollFirst();
-        return next == null ? null : new Entry<>(next.position(), codec.decode(next.value()));
+        StreamEntry<byte[]> next = closed ? null : read.pollFirst();
+        return next == null ? null : next.with(codec.decode(next.value()));
     }
 
     private boolean readMore(long nanos) throws InterruptedException {
         try {
-            return feed.read(nanos, new Collector());
+            return feed.read(nanos, entries);
         } catch (Failure e) {
             throw SynodException.of(e);
-        }
-    }
-
-    private final class Collector implements LogFeed.Consumer {
-
-        @Override
-        public void value(long instance, int index, ByteBuffer value) {
-            if (ObjectLayout.isOfObject(value)) {
-                return;
-            }
-            byte[] bytes = new byte[value.remaining()];
-            value.get(bytes);
-            LogId log = feed.log();
-            read.addLast(new Entry<>(Position.of(log, instance, index), bytes));
-        }
-
-        @Override
-        public void complete(long next) {
-            // Whoever reads entry by entry waits for the next one.
         }
     }
 

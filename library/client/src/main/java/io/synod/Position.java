@@ -67,4 +67,8 @@ public record Position(String log, long instance, int index) {
     public String toString() {
         return log + "/" + instance + ":" + index;
     }
+
+    LogId logId() {
+        return new LogId(Long.parseUnsignedLong(log, 16));
+    }
 }

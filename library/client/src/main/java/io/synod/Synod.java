@@ -11,6 +11,7 @@ import io.synod.internal.read.LocalLog;
 import io.synod.internal.replicate.ObjectCopy;
 import io.synod.internal.replicate.ReplicatedObject;
 import io.synod.runtime.Threads;
+import io.synod.submission.ConditionalAppends;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class Synod implements AutoCloseable {
 
     /** A client node of this process, with what writes and what reads through it. */
-    private record OwnNode(Appender appender, LocalLog log) {}
+    private record OwnNode(Appender appender, LocalLog log, ConditionalAppends appends) {}
 
     private final Attachment attachment;
     private final Learners learners;
@@ -87,7 +88,7 @@ public final class Synod implements AutoCloseable {
     /** The log, with values of the application's type. */
     public <T> Log<T> log(Codec<T> codec) {
         OwnNode node = values();
-        return new Log<>(node.appender(), node.log().readPoints(), learners, codec);
+        return new Log<>(node.appender(), node.appends(), node.log().readPoints(), learners, codec);
     }
 
     private synchronized OwnNode values() {
@@ -116,7 +117,8 @@ public final class Synod implements AutoCloseable {
             Appender appender = Appender.start(attachment.nodes(),
                     attachment.settings().get().withLocates(forApplication), callbacks, forApplication);
             learners.follow(appender.node().node()::memberships);
-            return new OwnNode(appender, LocalLog.of(appender.client(), appender.node(), learners));
+            return new OwnNode(appender, LocalLog.of(appender.client(), appender.node(), learners),
+                    appender.appends(learners::streamCalls));
         } catch (ConfigurationException e) {
             throw new SynodException(String.valueOf(e.getMessage()), e);
         } catch (Failure e) {

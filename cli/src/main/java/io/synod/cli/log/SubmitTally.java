@@ -92,6 +92,7 @@ final class SubmitTally {
             case QUEUE_FULL -> "too many values waited at the client";
             case NOT_RUNNING -> "the client has stopped";
             case SESSION_ENDED -> "its session ended first";
+            case CONFLICT -> "a condition does not hold";
             case KEY_OF_ANOTHER_VALUE -> "its idempotency key stands for another value";
         };
     }

@@ -1,5 +1,6 @@
 package io.synod.client.service;
 
+import io.synod.node.problem.ProblemType;
 import io.synod.protocol.Bytes;
 import jakarta.websocket.RemoteEndpoint;
 import java.io.IOException;
@@ -7,16 +8,24 @@ import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.ProblemDetail;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Text frames of {@code /ws/submit}: {@code {"number":1,"values":["a","b"]}} from the client, with {@code "encoding":"base64"} for bytes
- * that are no text, and {@code {"outcomes":[{"number":1,"count":2,"instance":42,"index":7}]}} to it.
+ * that are no text, and {@code {"outcomes":[{"number":1,"count":2,"instance":42,"index":7}]}} to it. A frame may also have
+ * {@code streams} and {@code headers} for all its values, or an {@code append} in their place.
  */
 final class JsonSubmitFormat implements SubmitFormat {
 
@@ -31,7 +40,7 @@ final class JsonSubmitFormat implements SubmitFormat {
     }
 
     /** Reads a frame. */
-    static ValueBatch read(String frame, JsonMapper mapper) throws BadFrameException {
+    static SubmitFrame read(String frame, JsonMapper mapper) throws BadFrameException {
         try (JsonParser json = mapper.createParser(frame)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 throw new BadFrameException(FORM);
@@ -39,6 +48,7 @@ final class JsonSubmitFormat implements SubmitFormat {
             long number = -1;
             @Nullable List<String> values = null;
             boolean base64 = false;
+            ObjectNode more = mapper.createObjectNode();
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = json.currentName();
                 JsonToken value = json.nextToken();
@@ -48,14 +58,25 @@ final class JsonSubmitFormat implements SubmitFormat {
                     values = texts(json);
                 } else if (name.equals("encoding") && json.getString().equals("base64")) {
                     base64 = true;
+                } else if (name.equals("streams") || name.equals("headers") || name.equals("append")) {
+                    more.set(name, mapper.readerFor(JsonNode.class)
+                            .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(json));
                 } else {
                     throw new BadFrameException("'" + name + "' is not understood; " + FORM);
                 }
             }
-            if (values == null || number < 0 || json.nextToken() != null) {
-                throw new BadFrameException("the number must be 0 or more, with an array of values; " + FORM);
+            if (values == null && !base64 && more.size() == 1 && more.has("append") && number >= 0
+                    && json.nextToken() == null) {
+                return new SubmitFrame.Append(number, AppendRequest.of(more.path("append")));
             }
-            return new ValueBatch(number, base64 ? decoded(values) : encoded(values));
+            if (values == null || more.has("append") || number < 0 || json.nextToken() != null) {
+                throw new BadFrameException(
+                        "the number must be 0 or more, with either an array of values or an append; " + FORM);
+            }
+            return new SubmitFrame.Values(new ValueBatch(number, base64 ? decoded(values) : encoded(values)),
+                    AppendRequest.labels(more));
+        } catch (IllegalArgumentException e) {
+            throw new BadFrameException(String.valueOf(e.getMessage()));
         } catch (JacksonException e) {
             throw new BadFrameException("no JSON: " + e.getOriginalMessage());
         }
@@ -98,6 +119,15 @@ final class JsonSubmitFormat implements SubmitFormat {
         return values;
     }
 
+    /** Returns the last members of an outcome, and its closing brace. */
+    private static String membersOf(ProblemDetail problem) {
+        Map<String, @Nullable Object> members = new LinkedHashMap<>();
+        members.put("problem", String.valueOf(problem.getType()).substring(ProblemType.PREFIX.length()));
+        members.put("detail", problem.getDetail());
+        members.putAll(Objects.requireNonNullElse(problem.getProperties(), Map.of()));
+        return JsonMapper.shared().writeValueAsString(members).substring(1);
+    }
+
     @Override
     public void send(List<OutcomeRun> runs, RemoteEndpoint.Basic remote) throws IOException {
         StringBuilder text = new StringBuilder(runs.size() * RUN_CHARS).append("{\"outcomes\":[");
@@ -112,6 +142,8 @@ final class JsonSubmitFormat implements SubmitFormat {
                 } else {
                     text.append(run.index()).append('}');
                 }
+            } else if (run.problem() != null) {
+                text.append(',').append(membersOf(run.problem()));
             } else {
                 text.append(",\"problem\":\"").append(run.status().word()).append("\"}");
             }

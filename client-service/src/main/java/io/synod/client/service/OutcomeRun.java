@@ -1,7 +1,9 @@
 package io.synod.client.service;
 
+import io.synod.submission.AppendOutcome;
 import io.synod.submission.ValueOutcome;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.ProblemDetail;
 
 /**
  * What became of values with consecutive numbers, as their submitter is told.
@@ -11,8 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param count how many, 1 or more
  * @param instance the instance that delivered them; 0 if none did
  * @param index the index of the first in its instance, the next follow it; below 0 if it is not known, or there is none
+ * @param problem why an append, or values with labels, were not submitted; null for any other outcome
  */
-record OutcomeRun(Status status, long number, int count, long instance, int index) {
+record OutcomeRun(Status status, long number, int count, long instance, int index, @Nullable ProblemDetail problem) {
+
+    OutcomeRun(Status status, long number, int count, long instance, int index) {
+        this(status, number, count, instance, index, null);
+    }
 
     /** The code is that of binary frames; the word, but for the first, that of a problem's type. */
     enum Status {
@@ -51,9 +58,22 @@ record OutcomeRun(Status status, long number, int count, long instance, int inde
                 case OVERLOADED, QUEUE_FULL -> Status.OVERLOADED;
                 case TOO_LARGE -> Status.TOO_LARGE;
                 case KEY_OF_ANOTHER_VALUE -> Status.KEY_OF_ANOTHER_VALUE;
-                case NO_LEADER, MALFORMED, NOT_SENT, SESSION_ENDED, NOT_RUNNING -> Status.NOT_SUBMITTED;
+                case NO_LEADER, MALFORMED, NOT_SENT, SESSION_ENDED, NOT_RUNNING, CONFLICT -> Status.NOT_SUBMITTED;
             }, number, count);
         };
+    }
+
+    /** The outcome of an append, which has one number. */
+    static OutcomeRun of(long number, AppendOutcome outcome) {
+        return switch (outcome) {
+            case AppendOutcome.Submitted submitted -> of(number, 1, submitted.outcome());
+            case AppendOutcome.Conflicting conflicting -> refused(number, 1, AppendProblems.of(conflicting));
+            case AppendOutcome.Impossible impossible -> refused(number, 1, AppendProblems.of(impossible));
+        };
+    }
+
+    static OutcomeRun refused(long number, int count, ProblemDetail problem) {
+        return new OutcomeRun(Status.NOT_SUBMITTED, number, count, 0, -1, problem);
     }
 
     /** Values that are not in the log, or not known to be. */
@@ -64,7 +84,7 @@ record OutcomeRun(Status status, long number, int count, long instance, int inde
     /** Returns this run and the next as one; null if that does not follow it. */
     @Nullable
     OutcomeRun join(OutcomeRun next) {
-        boolean follows = next.status == status
+        boolean follows = next.status == status && problem == null && next.problem == null
                 && next.number == number + count
                 && next.instance == instance
                 && next.index == (index < 0 ? index : index + count);

@@ -1,7 +1,12 @@
 package io.synod.client.service;
 
+import io.synod.http.Problems;
+import io.synod.node.problem.ProblemType;
 import io.synod.node.reading.EndingWebSocket;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Labels;
+import io.synod.submission.StreamCalls;
 import jakarta.websocket.RemoteEndpoint;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,6 +20,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ProblemDetail;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.WebSocketSession;
 
@@ -112,11 +119,67 @@ final class Submitter implements EndingWebSocket {
         }
     }
 
-    private void submit(long number, List<Bytes> values) throws InterruptedException {
-        window.acquire(values.size());
+    /** As {@link #submit(ValueBatch, SubmitFormat)}, for a text frame. One whose labels or append exceed a bound is refused by its outcome. */
+    void submit(SubmitFrame frame, SubmitFormat answers) throws InterruptedException {
+        heard();
+        format = answers;
+        switch (frame) {
+            case SubmitFrame.Values(ValueBatch batch, Labels labels) -> submit(batch, labels);
+            case SubmitFrame.Append(long number, AppendRequest request) -> append(number, request);
+        }
+    }
+
+    private void submit(ValueBatch batch, Labels labels) throws InterruptedException {
+        try {
+            List<Bytes> labeled =
+                    labels.isEmpty() ? batch.values() : batch.values().stream().map(labels::attachTo).toList();
+            if (!labels.isEmpty()) {
+                submitters.appends().requireStreams();
+            }
+            submit(new ValueBatch(batch.number(), labeled), format);
+        } catch (IllegalArgumentException e) {
+            refuse(batch.number(), batch.values().size(), beyondBound(e));
+        } catch (StreamCalls.ImpossibleException e) {
+            refuse(batch.number(), batch.values().size(), AppendProblems.of(e.outcome()));
+        }
+    }
+
+    private void append(long number, AppendRequest request) throws InterruptedException {
+        try {
+            AtomicAppend append = request.toAppend(keys != null);
+            if (enter(1)) {
+                submitters.appends().submit(append, keys == null ? null : keys(keys, number, 1).getFirst(),
+                        request.log(),
+                        outcome -> outcomes.add(OutcomeRun.of(number, outcome)));
+            }
+        } catch (IllegalArgumentException e) {
+            refuse(number, 1, beyondBound(e));
+        }
+    }
+
+    private static ProblemDetail beyondBound(IllegalArgumentException why) {
+        return Problems.of(HttpStatus.BAD_REQUEST, ProblemType.BAD_REQUEST, String.valueOf(why.getMessage()));
+    }
+
+    private void refuse(long number, int count, ProblemDetail problem) throws InterruptedException {
+        for (int from = 0; from < count && enter(Math.min(WINDOW, count - from)); from += WINDOW) {
+            outcomes.add(OutcomeRun.refused(number + from, Math.min(WINDOW, count - from), problem));
+        }
+    }
+
+    /** Waits for room in the window; returns false if the connection takes no more. */
+    private boolean enter(int values) throws InterruptedException {
+        window.acquire(values);
         if (gone || end != null) {
-            window.release(values.size());
+            window.release(values);
             outcomes.add(NOTHING);
+            return false;
+        }
+        return true;
+    }
+
+    private void submit(long number, List<Bytes> values) throws InterruptedException {
+        if (!enter(values.size())) {
             return;
         }
         submitters.submit(values, keys == null ? null : keys(keys, number, values.size()),

@@ -3,12 +3,14 @@ package io.synod.client.service;
 import io.synod.node.reading.EndingWebSocket;
 import io.synod.protocol.Bytes;
 import io.synod.submission.ByteBudget;
+import io.synod.submission.ConditionalAppends;
 import io.synod.submission.ValueOutcome;
 import io.synod.submission.ValueSubmissions;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.web.socket.CloseStatus;
@@ -41,6 +43,7 @@ final class Submitters implements SmartLifecycle {
     }
 
     private final Submissions submissions;
+    private final ConditionalAppends appends;
     private final int slice;
     private final int overheadBytes;
     private final int bytesMax;
@@ -52,8 +55,10 @@ final class Submitters implements SmartLifecycle {
     /**
      * @param queueValuesMax how many values the client's queue holds
      * @param queueBytesMax the same in bytes
+     * @param appendsThrough makes what submits appends, which take their room here like values
      */
-    Submitters(Submissions submissions, int queueValuesMax, long queueBytesMax) {
+    Submitters(Submissions submissions, int queueValuesMax, long queueBytesMax,
+            Function<ConditionalAppends.Submitter, ConditionalAppends> appendsThrough) {
         this.submissions = submissions;
         int values = Math.max(1, queueValuesMax / 2);
         slice = Math.min(SLICE, values);
@@ -61,6 +66,12 @@ final class Submitters implements SmartLifecycle {
         overheadBytes = Math.max(OVERHEAD_BYTES, Math.ceilDiv(bytesMax, values));
         room = new Semaphore(bytesMax, true);
         frames = new ByteBudget(queueBytesMax);
+        appends = appendsThrough.apply((value, key, outcome) -> submit(List.of(value), List.of(key),
+                (_, _, result) -> outcome.accept(result)));
+    }
+
+    ConditionalAppends appends() {
+        return appends;
     }
 
     /** What frames may take that come in parts, until their values are submitted. */

@@ -6,7 +6,11 @@ import io.synod.http.ProblemJson;
 import io.synod.http.Problems;
 import io.synod.node.problem.ProblemType;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.stream.Labels;
+import io.synod.submission.AppendOutcome;
 import io.synod.submission.ByteBudget;
+import io.synod.submission.ConditionalAppends;
+import io.synod.submission.StreamCalls;
 import io.synod.submission.ValueOutcome;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
@@ -14,8 +18,13 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +35,8 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * {@code POST /api/values}: the body is a value, whatever its content type. Answers when it is decided, by 201 and its place,
@@ -33,15 +44,20 @@ import org.springframework.http.ProblemDetail;
  * 504 that nobody knows. With an {@code Idempotency-Key} the same value is delivered once, at whatever client it is submitted
  * again, and always answered by the one place; another value under the key is answered by 422. It waits on a virtual thread.
  *
+ * <p>The parameters {@code stream} and {@code header} label the value. {@code POST /api/appends} takes an {@link AppendRequest}.
+ *
  * <p>A servlet of its own, since Spring's dispatcher would take most of the processor time of a request.
  */
 final class ValuesServlet extends HttpServlet {
 
     static final String PATH = "/api/values";
+    static final String APPENDS_PATH = "/api/appends";
 
     private static final long serialVersionUID = 1;
 
     private final transient BiFunction<Bytes, @Nullable Bytes, CompletableFuture<ValueOutcome>> submissions;
+    private final transient ConditionalAppends appends;
+    private final transient JsonMapper mapper;
     private final int valueBytesMax;
     private final transient ByteBudget budget;
     private final Duration wait;
@@ -53,20 +69,22 @@ final class ValuesServlet extends HttpServlet {
      * @param submissions takes a value, and its idempotency key or null
      * @param valueBytesMax the largest value, in bytes
      * @param budget what all bodies that have no outcome yet may take
-     * @param problems writes what is not 201
      * @param wait how long to wait for an outcome: longer than the client's own deadline, which gives one
      */
     ValuesServlet(
             BiFunction<Bytes, @Nullable Bytes, CompletableFuture<ValueOutcome>> submissions,
+            ConditionalAppends appends,
             int valueBytesMax,
             ByteBudget budget,
             Duration wait,
-            ProblemJson problems) {
+            JsonMapper mapper) {
+        this.appends = appends;
+        this.mapper = mapper;
         this.submissions = submissions;
         this.valueBytesMax = valueBytesMax;
         this.budget = budget;
         this.wait = wait;
-        this.problems = problems;
+        this.problems = new ProblemJson(mapper);
     }
 
     @Override
@@ -77,20 +95,25 @@ final class ValuesServlet extends HttpServlet {
         } else {
             response.setHeader(HttpHeaders.ALLOW, "POST");
             answer(Problems.of(HttpStatus.METHOD_NOT_ALLOWED,
-                    "there is no " + request.getMethod() + " of " + PATH + " here; use POST"), response);
+                    "there is no " + request.getMethod() + " of " + pathOf(request) + " here; use POST"), request,
+                    response);
         }
     }
 
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        answer(submit(request), response);
+        answer(submit(request), request, response);
+    }
+
+    private static String pathOf(HttpServletRequest request) {
+        return APPENDS_PATH.equals(request.getServletPath()) ? APPENDS_PATH : PATH;
     }
 
     /** Writes all at once: with its length known, an answer is one packet. */
-    private void answer(Object answer, HttpServletResponse response) throws IOException {
+    private void answer(Object answer, HttpServletRequest request, HttpServletResponse response) throws IOException {
         byte[] body;
         if (answer instanceof ProblemDetail problem) {
-            problem.setInstance(URI.create(PATH));
+            problem.setInstance(URI.create(pathOf(request)));
             response.setStatus(problem.getStatus());
             response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
             if (problem.getStatus() == HttpStatus.TOO_MANY_REQUESTS.value()) {
@@ -135,7 +158,16 @@ final class ValuesServlet extends HttpServlet {
             return tooLarge("more");
         }
         try {
-            return outcome(submissions.apply(Bytes.wrap(value), key).get(wait.toMillis(), TimeUnit.MILLISECONDS));
+            return pathOf(request).equals(PATH) ? submit(Bytes.wrap(value), labelsOf(request), key)
+                    : append(value, key);
+        } catch (IllegalArgumentException e) {
+            return Problems.of(HttpStatus.BAD_REQUEST, ProblemType.BAD_REQUEST,
+                    e.getMessage() + ". Nothing is submitted.");
+        } catch (JacksonException e) {
+            return Problems.of(HttpStatus.BAD_REQUEST, ProblemType.BAD_REQUEST,
+                    "The body is no JSON: " + e.getOriginalMessage());
+        } catch (StreamCalls.ImpossibleException e) {
+            return AppendProblems.of(e.outcome());
         } catch (TimeoutException _) {
             return unknown("The client's loop gave no outcome in time; the value may be decided.", null, null);
         } catch (InterruptedException _) {
@@ -144,6 +176,52 @@ final class ValuesServlet extends HttpServlet {
         } catch (ExecutionException e) {
             throw new IllegalStateException("an outcome is never an exception", e);
         }
+    }
+
+    private Object submit(Bytes value, Labels labels, @Nullable Bytes key)
+            throws StreamCalls.ImpossibleException, InterruptedException, ExecutionException, TimeoutException {
+        Bytes labeled = labels.attachTo(value);
+        if (!labels.isEmpty()) {
+            appends.requireStreams();
+        }
+        return outcome(submissions.apply(labeled, key).get(wait.toMillis(), TimeUnit.MILLISECONDS));
+    }
+
+    /** Reads the query itself, because the container would take the body of a form for more parameters. */
+    private static Labels labelsOf(HttpServletRequest request) {
+        String query = request.getQueryString();
+        if (query == null) {
+            return Labels.NONE;
+        }
+        List<String> streams = new ArrayList<>();
+        Map<String, String> headers = new LinkedHashMap<>();
+        for (String parameter : query.split("&")) {
+            String[] parts = parameter.split("=", 2);
+            String text = parts.length == 2 && (parts[0].equals("stream") || parts[0].equals("header"))
+                    ? URLDecoder.decode(parts[1], StandardCharsets.UTF_8) : "";
+            if (parts[0].equals("stream")) {
+                streams.add(text);
+            } else if (parts[0].equals("header") && text.contains(":")) {
+                headers.put(text.substring(0, text.indexOf(':')), text.substring(text.indexOf(':') + 1));
+            } else if (parts[0].matches("streams|headers?")) {
+                throw new IllegalArgumentException(
+                        "the parameters are stream=NAME and header=NAME:TEXT, each as often as needed");
+            }
+        }
+        return new Labels(streams, headers);
+    }
+
+    private Object append(byte[] body, @Nullable Bytes key)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        AppendRequest request = AppendRequest.of(mapper.readTree(body));
+        CompletableFuture<AppendOutcome> outcome = new CompletableFuture<>();
+        appends.submit(request.toAppend(key != null), key, request.log(), outcome::complete);
+        // An append may be tried again until the deadline, and that last attempt has a deadline of its own.
+        return switch (outcome.get(2 * wait.toMillis(), TimeUnit.MILLISECONDS)) {
+            case AppendOutcome.Submitted submitted -> outcome(submitted.outcome());
+            case AppendOutcome.Conflicting conflicting -> AppendProblems.of(conflicting);
+            case AppendOutcome.Impossible impossible -> AppendProblems.of(impossible);
+        };
     }
 
     /** Returns the body, or null if it is larger than a value may be. */
@@ -179,6 +257,7 @@ final class ValuesServlet extends HttpServlet {
             case MALFORMED -> notSubmitted(reason.name(), "The proposers did not understand the client.");
             case NOT_SENT -> notSubmitted(reason.name(), "It was not sent until the deadline.");
             case NOT_RUNNING -> notSubmitted(reason.name(), "This client does not run: " + detail);
+            case CONFLICT -> notSubmitted(reason.name(), "A condition does not hold.");
             case SESSION_ENDED -> notSubmitted(reason.name(), "The client's session ended before it was delivered.");
             case KEY_OF_ANOTHER_VALUE -> Problems.of(
                     HttpStatus.UNPROCESSABLE_CONTENT,

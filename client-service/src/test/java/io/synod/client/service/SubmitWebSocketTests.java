@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.client.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
+import io.synod.submission.ConditionalAppends;
 import io.synod.submission.ValueOutcome;
 import io.synod.submission.ValueSubmissions;
 import java.net.Socket;
@@ -67,7 +68,7 @@ class SubmitWebSocketTests {
         @Primary
         Submitters testSubmitters(BlockingQueue<Submitted> submitted) {
             return new Submitters((values, keys, outcomes) -> submitted.add(new Submitted(values, keys, outcomes)),
-                    65_536, 32 << 20);
+                    65_536, 32 << 20, SubmitWebSocketTests::withoutLearners);
         }
     }
 
@@ -286,7 +287,7 @@ class SubmitWebSocketTests {
 
     @Test
     void valuesThatAreSubmittedTogetherFitIntoTheQueue() {
-        Submitters few = new Submitters((_, _, _) -> {}, 5, 100);
+        Submitters few = new Submitters((_, _, _) -> {}, 5, 100, SubmitWebSocketTests::withoutLearners);
         List<Bytes> values = bytes("a", "b", "c", "d", "e", "x".repeat(60), "f");
         assertThat(few.endOfSlice(values, 0, false)).isEqualTo(2);
         assertThat(few.endOfSlice(values, 4, false)).isEqualTo(5);
@@ -337,5 +338,9 @@ class SubmitWebSocketTests {
             String answers = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
             assertThat(answers.split("HTTP/1.1 200", -1)).hasSize(152);
         }
+    }
+
+    static ConditionalAppends withoutLearners(ConditionalAppends.Submitter submitter) {
+        return new ConditionalAppends(submitter, List::of, () -> LogId.UNKNOWN, 0);
     }
 }

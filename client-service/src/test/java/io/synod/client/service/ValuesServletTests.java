@@ -40,8 +40,9 @@ class ValuesServletTests {
     private final List<@Nullable Bytes> keys = new ArrayList<>();
     private CompletableFuture<ValueOutcome> outcome = new CompletableFuture<>();
     private final ByteBudget budget = new ByteBudget(2 * VALUE_BYTES_MAX);
-    private final ValuesServlet servlet = new ValuesServlet(this::submit, VALUE_BYTES_MAX, budget,
-            Duration.ofMillis(10), new ProblemJson(problemMapper()));
+    private final ValuesServlet servlet = new ValuesServlet(this::submit,
+            SubmitWebSocketTests.withoutLearners((_, _, _) -> {}), VALUE_BYTES_MAX, budget,
+            Duration.ofMillis(10), problemMapper());
     private final MockMvcTester mvc = MockMvcTester.create(MockMvcBuilders.standaloneSetup(new Container()).build());
 
     /** Hands requests to the servlet, as the web server does. */

@@ -18,4 +18,7 @@ public record KeyLocated(long instance, SessionId session, long number, long del
 
     /** As the instance of a delivery: the key is not remembered. */
     public static final long NOWHERE = 0;
+
+    /** As the digest of a value: it is an append that was refused in its turn. One that held, and has no idempotency key, has no digest. */
+    public static final Digest CONFLICT = new Digest(0, 1);
 }

@@ -61,6 +61,11 @@ public class LearnerConfiguration {
     }
 
     @Bean
+    StreamsController streamsController(LearnerPart learner) {
+        return new StreamsController(learner);
+    }
+
+    @Bean
     LogStateController logStateController(LearnerPart learner) {
         return new LogStateController(learner.states());
     }

@@ -15,7 +15,6 @@ import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.Subscriber;
 import io.synod.node.reading.Subscribers;
 import io.synod.node.reading.ValueJson;
-import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -107,11 +106,12 @@ final class ValueStream {
     }
 
     /** Writes one stream. */
-    private final class Writer implements DeliveredLog.ValueConsumer {
+    private final class Writer extends DeliveredValue.Maker {
 
         private final Range range;
         private final HttpServletResponse response;
         private long left;
+        private boolean isInAppend;
         private @Nullable OutputStream out;
 
         Writer(Range range, HttpServletResponse response) {
@@ -142,7 +142,7 @@ final class ValueStream {
                     position = more == null ? position : more;
                 }
                 try {
-                    position = log.read(position, VALUES_A_READ, BYTES_A_READ, this);
+                    position = log.read(position, VALUES_A_READ, BYTES_A_READ, range.start().selection(), this);
                 } catch (PositionGoneException e) {
                     writeProblem(Problems.of(ReadProblems.gone(e)));
                     return;
@@ -173,16 +173,22 @@ final class ValueStream {
         }
 
         @Override
-        public void accept(long instance, int index, SessionId session, long number, Bytes value) {
-            boolean wanted = left > 0 && instance <= range.to()
+        protected boolean wants(long instance, SessionId session) {
+            return (left > 0 || isInAppend) && instance <= range.to()
                     && (range.client() == null || range.client().equals(session));
-            if (!wanted) {
-                return;
-            }
+        }
+
+        @Override
+        protected String logId() {
+            return log.logId().toString();
+        }
+
+        @Override
+        protected void take(DeliveredValue value, boolean hasMore) {
             left--;
+            isInAppend = hasMore;
             try {
-                String line = json.write(
-                        DeliveredValue.of(instance, index, session, number, value, log.logId().toString()));
+                String line = json.write(value);
                 OutputStream to = out();
                 to.write(line.getBytes(StandardCharsets.UTF_8));
                 to.write('\n');

@@ -40,7 +40,9 @@ final class ValuesController {
             return pages.page(request.getParameterMap(), limit.roomOf(request));
         }
         ValueStream.Range range = ValueStream.Range.of(
-                new ReadParameters(request.getParameterMap(), "from", "to", "limit", "follow", "client", "log"), log);
+                new ReadParameters(request.getParameterMap(), "from", "stream", "to", "limit", "follow", "client",
+                        "log"),
+                log);
         ReadProblems.requireSameLog(log, range.logId(), range.start().position());
         streams.write(range, response);
         return null;

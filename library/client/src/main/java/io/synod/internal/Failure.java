@@ -90,6 +90,7 @@ public sealed class Failure extends RuntimeException {
         return switch (refused.reason()) {
             case TOO_LARGE -> "the value exceeds the largest size (paxos.limits.value-bytes-max)";
             case KEY_OF_ANOTHER_VALUE -> "the key stands for another value, and a key names one value";
+            case CONFLICT -> "a condition does not hold";
             case NOT_RUNNING -> "closed: " + refused.detail();
             case QUEUE_FULL -> "too many values wait in this process; the value is not in the log";
             case NO_LEADER -> untilDeadline("no proposer led");

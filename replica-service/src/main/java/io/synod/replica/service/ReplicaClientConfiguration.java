@@ -3,7 +3,10 @@ package io.synod.replica.service;
 import io.synod.client.service.SubmissionConfiguration;
 import io.synod.cluster.PaxosProperties;
 import io.synod.cluster.PropertyValues;
+import io.synod.cluster.ServiceCalls;
 import io.synod.node.ServerNode;
+import io.synod.node.client.InProcessStreamCalls;
+import io.synod.node.client.RemoteLearners;
 import io.synod.node.client.ReplicaClient;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -35,8 +38,10 @@ class ReplicaClientConfiguration {
     }
 
     @Bean
-    SubmissionConfiguration.Source submissionSource(ReplicaClient client) {
-        return new SubmissionConfiguration.Source(client.part(), client.views());
+    SubmissionConfiguration.Source submissionSource(ReplicaClient client, ServerNode node, ServiceCalls calls) {
+        return new SubmissionConfiguration.Source(client.part(), client.views(),
+                new RemoteLearners(node.core(), calls, new InProcessStreamCalls(node.learner().streamChecks())),
+                () -> node.core().node().memberships().logId());
     }
 
     @Bean
@@ -82,7 +87,7 @@ class ReplicaClientConfiguration {
                 chain.doFilter(request, response);
             }
         });
-        registration.addUrlPatterns(SubmissionConfiguration.PATH);
+        registration.addUrlPatterns(SubmissionConfiguration.PATH, SubmissionConfiguration.APPENDS_PATH);
         registration.setOrder(Ordered.LOWEST_PRECEDENCE);
         return registration;
     }

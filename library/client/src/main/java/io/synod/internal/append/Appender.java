@@ -8,6 +8,8 @@ import io.synod.internal.Failure;
 import io.synod.protocol.Bytes;
 import io.synod.role.Role;
 import io.synod.submission.ByteBudget;
+import io.synod.submission.ConditionalAppends;
+import io.synod.submission.StreamCalls;
 import io.synod.submission.ValueOutcome;
 import io.synod.submission.ValueSubmissions;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,8 +88,8 @@ public final class Appender implements AutoCloseable {
      *
      * @param outcome is told the outcome once; it must neither wait nor throw
      */
-    public void submit(byte[] value, @Nullable String key, Consumer<ValueOutcome> outcome) throws InterruptedException {
-        takeRoom(value);
+    public void submit(Bytes value, @Nullable String key, Consumer<ValueOutcome> outcome) throws InterruptedException {
+        takeRoom(value.length());
         if (callbacks.isThisThread()) {
             putOff(value, key, outcome);
         } else {
@@ -111,7 +114,7 @@ public final class Appender implements AutoCloseable {
      * @param outcome is told the outcome once, on the loop's thread or this one; it must neither wait nor throw
      */
     public void submitAside(byte[] value, Consumer<ValueOutcome> outcome) {
-        ValueGroup group = new ValueGroup().add(value, null, outcome);
+        ValueGroup group = new ValueGroup().add(Bytes.wrap(value), null, outcome);
         submissions.submit(group.values(), group.keys(), group::tell);
     }
 
@@ -120,12 +123,27 @@ public final class Appender implements AutoCloseable {
         return deadlineNanos;
     }
 
+    /** Returns what submits appends through this appender, and asks learners about them. */
+    public ConditionalAppends appends(Supplier<? extends List<? extends StreamCalls>> learners) {
+        return new ConditionalAppends((value, key, outcome) -> {
+            List<Bytes> one = List.of(value);
+            if (budget.isUsedUp()) {
+                submitAll();
+            }
+            budget.take(ValueGroup.roomOf(one));
+            if (callbacks.isThisThread()) {
+                submitPutOff();
+            }
+            send(one, List.of(key), (first, count, known) -> outcome.accept(known));
+        }, learners, () -> node.node().memberships().logId(), deadlineNanos);
+    }
+
     /** Waits until there is room for a value, and takes it for a value of a {@link ValueGroup}. */
-    public void takeRoom(byte[] value) throws InterruptedException {
+    public void takeRoom(int valueBytes) throws InterruptedException {
         if (budget.isUsedUp()) {
             node.loop().beforeWaiting();
         }
-        budget.take(ValueGroup.roomOf(value.length));
+        budget.take(ValueGroup.roomOf(valueBytes));
     }
 
     /** Gives back the room of a value that is not submitted. */
@@ -135,12 +153,12 @@ public final class Appender implements AutoCloseable {
 
     /** Waits for room, and keeps a command back to go ahead of whatever any thread submits next. An appender of keyed values must not use it. */
     public void hold(byte[] value, Consumer<ValueOutcome> outcome) throws InterruptedException {
-        takeRoom(value);
+        takeRoom(value.length);
         if (callbacks.isThisThread()) {
             submitPutOff();
         }
         synchronized (this) {
-            held.add(value, null, outcome);
+            held.add(Bytes.wrap(value), null, outcome);
             holds = true;
         }
     }
@@ -173,7 +191,7 @@ public final class Appender implements AutoCloseable {
         });
     }
 
-    private void putOff(byte[] value, @Nullable String key, Consumer<ValueOutcome> outcome) {
+    private void putOff(Bytes value, @Nullable String key, Consumer<ValueOutcome> outcome) {
         if (!putOff.takes(key)) {
             submitPutOff();
         }

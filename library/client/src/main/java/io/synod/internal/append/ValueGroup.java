@@ -41,13 +41,13 @@ public final class ValueGroup {
     }
 
     /** Adds a value that this group {@link #takes}. */
-    public ValueGroup add(byte[] value, @Nullable String key, Consumer<ValueOutcome> receiver) {
-        values.add(Bytes.wrap(value));
+    public ValueGroup add(Bytes value, @Nullable String key, Consumer<ValueOutcome> receiver) {
+        values.add(value);
         if (key != null) {
             keys.add(Bytes.ofUtf8(key));
         }
         receivers.add(receiver);
-        room += roomOf(value.length);
+        room += roomOf(value.length());
         return this;
     }
 

@@ -1,8 +1,10 @@
 package io.synod.internal.read;
 
+import io.synod.cluster.HttpStreamCalls;
 import io.synod.cluster.ServiceCalls;
 import io.synod.internal.Failure;
 import io.synod.protocol.LogId;
+import io.synod.submission.StreamCalls;
 import io.synod.udp.PeerAddress;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -27,14 +29,31 @@ public record HttpLearner(ServiceCalls calls, PeerAddress address) implements Le
     private static final Duration STATE_MAX = Duration.ofSeconds(10);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
     private static final Pattern INSTANCE = Pattern.compile("\"instance\"\\s*:\\s*(\\d{1,18})");
-    private static final Pattern DETAIL = Pattern.compile("\"detail\"\\s*:\\s*\"([^\"]*)\"");
     private static final Pattern FIRST = Pattern.compile("\"firstInstance\"\\s*:\\s*(\\d{1,18})");
 
     @Override
     public Subscription subscribe(Map<String, String> query) throws IOException, InterruptedException {
-        return LearnerConnection.open(calls, address, query.entrySet().stream()
-                .map(parameter -> parameter.getKey() + "=" + encode(parameter.getValue()))
-                .collect(Collectors.joining("&")));
+        return LearnerConnection.open(calls, address, encode(query));
+    }
+
+    @Override
+    public byte[] page(Map<String, String> query) throws IOException {
+        ServiceCalls.Answer answer = calls.call(address, "/peer/values?" + encode(query), null, ANSWER_MAX);
+        if (answer.status() != HttpURLConnection.HTTP_OK) {
+            throw new NotOpenedException(new Disconnection(answer.status(),
+                    address + ": " + HttpStreamCalls.refusal(answer.status(), answer.body())));
+        }
+        return answer.body();
+    }
+
+    @Override
+    public StreamCalls streams() {
+        return new HttpStreamCalls(calls, address);
+    }
+
+    private static String encode(Map<String, String> query) {
+        return query.entrySet().stream().map(parameter -> parameter.getKey() + "=" + encode(parameter.getValue()))
+                .collect(Collectors.joining("&"));
     }
 
     private static String encode(String text) {
@@ -109,11 +128,10 @@ public record HttpLearner(ServiceCalls calls, PeerAddress address) implements Le
     @Override
     public void storeSnapshot(String name, long instance, byte[] state) throws IOException, InterruptedException {
         HttpRequest request = request(name, "" + instance).PUT(HttpRequest.BodyPublishers.ofByteArray(state)).build();
-        HttpResponse<String> answer = calls.client().send(request, HttpResponse.BodyHandlers.ofString());
+        HttpResponse<byte[]> answer = calls.client().send(request, HttpResponse.BodyHandlers.ofByteArray());
         int status = answer.statusCode();
         if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {
-            Matcher detail = DETAIL.matcher(answer.body());
-            throw detail.find() ? new IOException("it answers " + status + ": " + detail.group(1)) : answers(status);
+            throw new IOException(HttpStreamCalls.refusal(status, answer.body()));
         }
     }
 

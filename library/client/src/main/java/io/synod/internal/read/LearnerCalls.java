@@ -1,6 +1,7 @@
 package io.synod.internal.read;
 
 import io.synod.protocol.LogId;
+import io.synod.submission.StreamCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -27,7 +28,7 @@ public interface LearnerCalls {
         void close();
     }
 
-    /** The learner refuses a subscription, or is not there. */
+    /** The learner refuses a subscription or a page, or is not there. */
     final class NotOpenedException extends IOException {
 
         private static final long serialVersionUID = 1L;
@@ -70,6 +71,16 @@ public interface LearnerCalls {
 
     /** Returns the log's id and the last delivered instance, 64 bits each, and then the log's state at that instance. */
     byte[] state() throws IOException, InterruptedException;
+
+    /**
+     * Returns a page of the log, in the layout of {@code /peer/values}.
+     *
+     * @throws NotOpenedException if the learner refuses, with the status of HTTP
+     */
+    byte[] page(Map<String, String> query) throws IOException, InterruptedException;
+
+    /** Returns what asks the learner about appends. */
+    StreamCalls streams() throws IOException;
 
     /** Returns the first instance that the learner retains. */
     long firstInstance() throws IOException, InterruptedException;

@@ -4,7 +4,10 @@ import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ServiceCalls;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
+import io.synod.submission.StreamCalls;
 import io.synod.udp.PeerAddress;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
@@ -73,5 +76,18 @@ public final class Learners {
     public LearnerCalls get(long number) {
         List<LearnerCalls> all = all();
         return all.get(Math.floorMod(number, all.size()));
+    }
+
+    /** Returns what asks those learners about appends that can be reached, as far as that is known without asking. */
+    public List<StreamCalls> streamCalls() {
+        List<StreamCalls> reached = new ArrayList<>();
+        for (LearnerCalls learner : all()) {
+            try {
+                reached.add(learner.streams());
+            } catch (IOException ignored) {
+                // A learner in this process is down or cut off.
+            }
+        }
+        return reached;
     }
 }

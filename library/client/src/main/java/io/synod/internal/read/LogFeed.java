@@ -2,12 +2,16 @@ package io.synod.internal.read;
 
 import io.synod.internal.Failure;
 import io.synod.learner.Run;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.stream.LabeledValue;
+import io.synod.protocol.stream.Place;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +42,14 @@ public final class LogFeed implements AutoCloseable {
         /** Takes a value. Its buffer is valid only during this call. */
         void value(long instance, int index, ByteBuffer value);
 
+        /** Takes a value that has streams or headers, or is part of an append. Its bytes are valid only during this call. */
+        default void labeled(long instance, int index, LabeledValue value) {
+            value(instance, index, ByteBuffer.wrap(value.value().toByteArray()));
+        }
+
+        /** Names the log that the next values are of. */
+        default void log(LogId log) {}
+
         /** Says that all values before this instance were given. A learner says so whenever it has sent all that it has. */
         void complete(long next);
 
@@ -60,6 +72,7 @@ public final class LogFeed implements AutoCloseable {
     private final String start;
     private final @Nullable LocalLog local;
     private @Nullable SessionId onlySession;
+    private List<String> streams = List.of();
     private LogId log;
     /** The feed reads on at this instance and index. The instance is 0 until something was read. */
     private long instance;
@@ -107,6 +120,21 @@ public final class LogFeed implements AutoCloseable {
     /** Has learners send only the values of one session. Call it before the first read, on a feed without a local log. */
     public void filter(SessionId session) {
         onlySession = session;
+    }
+
+    /** Has learners send only the values of some streams and prefixes; none for all. Call it before the first read, on a feed without a local log. */
+    public void filter(List<String> names) {
+        streams = names;
+    }
+
+    /** Makes a feed of a log, which may be unknown, that begins where {@code from} says. That may also be a time. */
+    public static LogFeed inLog(Learners learners, LogId log, String from) {
+        return new LogFeed(learners, null, log, from);
+    }
+
+    /** Returns where the feed reads on; null until a learner has sent something. */
+    public @Nullable Place next() {
+        return instance == 0 ? null : new Place(instance, index);
     }
 
     /** Returns where the feed reads on, as learners understand it. */
@@ -219,19 +247,20 @@ public final class LogFeed implements AutoCloseable {
     }
 
     private void give(LocalReader.Part part, Consumer consumer) {
+        consumer.log(log);
         consumer.time(part.millis());
         int next = 0;
         for (Run run : part.runs()) {
             ByteBuffer values = ByteBuffer.wrap(run.body().toByteArray());
             for (int i = 0; i < run.count(); i++) {
-                int length = values.getInt();
                 if (next >= index) {
                     if (i == 0 || next == index) {
                         consumer.origin(run.session(), run.firstNumber() + i);
                     }
-                    consumer.value(instance, next, values.slice(values.position(), length));
+                    giveNext(instance, next, values, consumer);
+                } else {
+                    values.position(values.getInt() + values.position());
                 }
-                values.position(values.position() + length);
                 next++;
             }
         }
@@ -245,6 +274,9 @@ public final class LogFeed implements AutoCloseable {
         query.put("from", from());
         if (log.isKnown()) {
             query.put("log", log.toString());
+        }
+        if (!streams.isEmpty()) {
+            query.put("stream", String.join("\n", streams));
         }
         if (onlySession != null) {
             query.put("client", onlySession.toString());
@@ -309,6 +341,7 @@ public final class LogFeed implements AutoCloseable {
         // The learner has accepted the position. Its log may have another id, if that log continues the former one.
         LogId named = new LogId(frame.getLong());
         log = named.isKnown() ? named : log;
+        consumer.log(log);
         while (frame.hasRemaining()) {
             long runInstance = frame.getLong();
             int runIndex = frame.getInt();
@@ -328,13 +361,24 @@ public final class LogFeed implements AutoCloseable {
             }
             isCurrent = count == 0;
             for (int i = 0; i < count; i++) {
-                int length = frame.getInt();
-                consumer.value(instance, index, frame.slice(frame.position(), length));
-                frame.position(frame.position() + length);
+                giveNext(instance, index, frame, consumer);
                 index++;
             }
         }
         return true;
+    }
+
+    /** Gives the value that follows in a buffer, after its length. */
+    static void giveNext(long instance, int index, ByteBuffer values, Consumer consumer) {
+        int length = values.getInt();
+        int at = values.position();
+        values.position(at + length);
+        LabeledValue labeled = LabeledValue.of(Bytes.wrap(values.array(), values.arrayOffset() + at, length));
+        if (labeled == null) {
+            consumer.value(instance, index, values.slice(at, length));
+        } else {
+            consumer.labeled(instance, index, labeled);
+        }
     }
 
     /** Returns how many values of an instance lie before the position at which the feed reads on. */
@@ -343,10 +387,11 @@ public final class LogFeed implements AutoCloseable {
             return instance == marked ? index : 0;
         }
         int colon = start.indexOf(':');
-        // A learner has accepted the start, so its parts are numbers.
-        return colon >= 0 && Long.parseLong(start.substring(0, colon)) == marked
-                ? Integer.parseInt(start.substring(colon + 1))
-                : 0;
+        // A learner has accepted the start, so its parts are numbers, unless it is a time.
+        return colon >= 0 && start.indexOf('T') < 0 && start.indexOf('t') < 0
+                && Long.parseLong(start.substring(0, colon)) == marked
+                        ? Integer.parseInt(start.substring(colon + 1))
+                        : 0;
     }
 
     private void disconnect() {

@@ -6,6 +6,7 @@ import io.synod.internal.read.LocalLog;
 import io.synod.internal.read.LogFeed;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.protocol.stream.LabeledValue;
 import io.synod.runtime.Threads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -227,6 +228,12 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
             entries.apply(snapshot.log(), value.instance(), value.index(), value.millis(),
                     ByteBuffer.wrap(value.bytes().toByteArray()));
         }
+    }
+
+    /** No object's entry has labels, whatever the bytes of such a value look like. */
+    @Override
+    public void labeled(long instance, int index, LabeledValue value) {
+        value(instance, index, ByteBuffer.wrap(value.whole().toByteArray()));
     }
 
     @Override

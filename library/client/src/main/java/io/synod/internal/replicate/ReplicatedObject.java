@@ -6,6 +6,7 @@ import io.synod.internal.append.Appender;
 import io.synod.internal.append.ValueGroup;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LocalLog;
+import io.synod.protocol.Bytes;
 import io.synod.submission.CallBatcher;
 import io.synod.submission.ValueOutcome;
 import java.lang.reflect.Method;
@@ -157,7 +158,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         try {
             if (sending == Sending.AWAITED) {
                 appender.submitAll();
-                appender.takeRoom(entry);
+                appender.takeRoom(entry.length);
                 turns.call(ended -> submitInTurn(number, entry, waiting, ended));
             } else if (sending == Sending.WITH_NEXT) {
                 calls.put(number, waiting);
@@ -170,7 +171,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
                 requireOutcome(number, waiting);
             } else {
                 calls.put(number, waiting);
-                appender.submit(entry, null, outcome -> decided(number, waiting, outcome));
+                appender.submit(Bytes.wrap(entry), null, outcome -> decided(number, waiting, outcome));
                 requireOutcome(number, waiting);
             }
         } catch (InterruptedException e) {
@@ -188,7 +189,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         }
         waiting.whenEnded(ended);
         calls.put(number, waiting);
-        turn.add(entry, null, outcome -> decided(number, waiting, outcome));
+        turn.add(Bytes.wrap(entry), null, outcome -> decided(number, waiting, outcome));
         requireOutcome(number, waiting);
     }
 

@@ -3,9 +3,13 @@ package io.synod.embedded.internal;
 import io.synod.internal.read.Disconnection;
 import io.synod.internal.read.LearnerCalls;
 import io.synod.learner.storage.Checkpoint;
+import io.synod.node.client.InProcessStreamCalls;
 import io.synod.node.learner.CheckpointCalls;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.BinaryPages;
+import io.synod.node.reading.Subscription;
+import io.synod.submission.StreamCalls;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -43,13 +47,32 @@ final class InProcessLearner implements LearnerCalls {
         if (replica == null) {
             throw new NotOpenedException(new Disconnection(Disconnection.BROKEN, name + " cannot be reached"));
         }
-        Map<String, String[]> parameters = new HashMap<>();
-        query.forEach((parameter, value) -> parameters.put(parameter, new String[] {value}));
         try {
-            return InProcessSubscription.open(replica, parameters, () -> replica.equals(replicas.get()));
+            return InProcessSubscription.open(replica, parametersOf(query), () -> replica.equals(replicas.get()));
         } catch (ProblemException e) {
             throw new NotOpenedException(new Disconnection(e.status(), name + " refuses: " + e.getMessage()));
         }
+    }
+
+    private static Map<String, String[]> parametersOf(Map<String, String> query) {
+        Map<String, String[]> parameters = new HashMap<>();
+        query.forEach((parameter, value) -> parameters.put(parameter, new String[] {value}));
+        return parameters;
+    }
+
+    @Override
+    public byte[] page(Map<String, String> query) throws IOException, InterruptedException {
+        LearnerPart learner = learner();
+        try {
+            return new BinaryPages(learner.log(), learner.streamChecks()).page(parametersOf(query));
+        } catch (ProblemException e) {
+            throw new NotOpenedException(new Disconnection(e.status(), name + " refuses: " + e.getMessage()));
+        }
+    }
+
+    @Override
+    public StreamCalls streams() throws IOException {
+        return new InProcessStreamCalls(learner().streamChecks());
     }
 
     @Override

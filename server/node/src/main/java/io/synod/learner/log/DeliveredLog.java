@@ -13,10 +13,13 @@ import io.synod.protocol.SessionId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Continuation;
+import io.synod.protocol.stream.LabeledValue;
+import io.synod.protocol.stream.StreamFilter;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +38,11 @@ public final class DeliveredLog {
 
         /** Takes the time of the instance whose values follow, in milliseconds since 1970; 0 if the instance has no time. */
         default void time(long millis) {}
+
+        /** Takes a value that has streams or headers, or is part of an append. Who does not know those sees a plain value (rule T12). */
+        default void acceptLabeled(long instance, int index, SessionId session, long number, LabeledValue value) {
+            accept(instance, index, session, number, value.value());
+        }
     }
 
     /** The approximate memory that an instance and a run need beside the bytes of the batch. */
@@ -70,6 +78,7 @@ public final class DeliveredLog {
     private volatile boolean suspect;
     private volatile @Nullable Continuation continuation;
     private volatile boolean closing;
+    private volatile Function<StreamFilter, Selection> selections = filter -> filter::matches;
 
     /** Creates a log that is only in memory. */
     public DeliveredLog(int instancesMax, long bytesMax) {
@@ -91,6 +100,16 @@ public final class DeliveredLog {
         this.checkpoints = checkpoints;
         this.last = store.stored();
         this.first = last + 1;
+    }
+
+    /** Has filtered reads use an index. */
+    public void selectBy(Function<StreamFilter, Selection> index) {
+        selections = index;
+    }
+
+    /** Returns what selects the values of a filter for one reader; null selects all. */
+    public Selection select(@Nullable StreamFilter filter) {
+        return filter == null ? Selection.ALL : selections.apply(filter);
     }
 
     /** Names the log whose instances are appended. Only the loop's thread calls it. */
@@ -314,8 +333,14 @@ public final class DeliveredLog {
      * @throws RecordDamagedException if the position cannot be read any more; the next read reports damage further on
      */
     public LogPosition read(LogPosition from, int valuesMax, long readBytesMax, ValueConsumer consumer) {
-        long instance = from.instance();
-        int skipped = from.index();
+        return read(from, valuesMax, readBytesMax, Selection.ALL, consumer);
+    }
+
+    /** As {@link #read(LogPosition, int, long, ValueConsumer)}, for some values only. No read ends within an append (rule T2). */
+    public LogPosition read(LogPosition from, int valuesMax, long readBytesMax, Selection selection,
+            ValueConsumer consumer) {
+        long instance = firstWanted(from.instance(), selection);
+        int skipped = instance == from.instance() ? from.index() : 0;
         int valuesLeft = valuesMax;
         long bytesLeft = readBytesMax;
         int instancesLeft = INSTANCES_A_READ;
@@ -325,30 +350,47 @@ public final class DeliveredLog {
             instancesLeft--;
             lookedAt += delivered.batch().length();
             consumer.time(LogEntry.Timestamp.of(delivered.batch()));
-            List<Run> runs = delivered.runs();
-            for (int r = 0; r < runs.size(); r++) {
-                Run run = runs.get(r);
+            boolean isInAppend = false;
+            for (Run run : delivered.runs()) {
                 if (run.firstIndex() + run.count() <= skipped) {
                     continue;
                 }
                 int index = run.firstIndex();
                 for (Bytes value : run.values()) {
                     if (index >= skipped) {
-                        if (valuesLeft <= 0 || bytesLeft <= 0) {
+                        if ((valuesLeft <= 0 || bytesLeft <= 0) && !isInAppend) {
                             return new LogPosition(instance, index);
                         }
-                        valuesLeft--;
-                        bytesLeft -= value.length();
-                        long number = run.firstNumber() + index - run.firstIndex();
-                        consumer.accept(instance, index, run.session(), number, value);
+                        LabeledValue labeled = LabeledValue.of(value);
+                        isInAppend = labeled != null && labeled.hasMore();
+                        if (selection.matches(labeled)) {
+                            valuesLeft--;
+                            bytesLeft -= value.length();
+                            give(instance, index, run, value, labeled, consumer);
+                        }
                     }
                     index++;
                 }
             }
-            instance++;
+            instance = firstWanted(instance + 1, selection);
             skipped = 0;
         }
         return new LogPosition(instance, skipped);
+    }
+
+    private long firstWanted(long instance, Selection selection) {
+        long end = last + 1;
+        return instance >= end ? instance : Math.min(selection.firstFrom(instance), end);
+    }
+
+    static void give(long instance, int index, Run run, Bytes value, @Nullable LabeledValue labeled,
+            ValueConsumer consumer) {
+        long number = run.firstNumber() + index - run.firstIndex();
+        if (labeled == null) {
+            consumer.accept(instance, index, run.session(), number, value);
+        } else {
+            consumer.acceptLabeled(instance, index, run.session(), number, labeled);
+        }
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.synod.node.access;
 
 import io.synod.cluster.HttpRole;
+import io.synod.cluster.HttpStreamCalls;
 import io.synod.protocol.entry.ObjectLayout;
 import java.util.List;
 import java.util.Set;
@@ -36,10 +37,10 @@ public final class HttpRights {
         if (reads(method)) {
             return isOpen(path) ? null : path.equals("/ws/submit") ? HttpRole.SUBMITTER : HttpRole.READER;
         }
-        if (method.equals("POST") && path.equals("/api/values")) {
+        if (method.equals("POST") && (path.equals("/api/values") || path.equals("/api/appends"))) {
             return HttpRole.SUBMITTER;
         }
-        if (method.equals("POST") && path.equals("/api/tickets")) {
+        if (method.equals("POST") && (path.equals("/api/tickets") || path.equals(HttpStreamCalls.PATH))) {
             return HttpRole.READER;
         }
         // Whoever may submit an object's commands decides its state anyway.

@@ -24,6 +24,7 @@ import io.synod.learner.LearnerRecovery;
 import io.synod.learner.LearnerSettings;
 import io.synod.learner.LearnerView;
 import io.synod.learner.SuspectLog;
+import io.synod.learner.index.StreamIndex;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.peer.CatchUpClient;
 import io.synod.learner.peer.PeerMembership;
@@ -70,6 +71,9 @@ public final class LearnerPart implements RolePart {
     private final DeliveredLog log;
     private final ObjectKeeper objects;
     private final ReadPoints readPoints;
+    private final StreamIndex index;
+    private final Consumers consumers;
+    private final StreamChecks streamChecks;
     private final Trims trims;
     private final Backups backups;
     private final PeerServer peerServer;
@@ -98,6 +102,13 @@ public final class LearnerPart implements RolePart {
         this.objects = new ObjectKeeper(log, store, checkpoints);
         store.attach(new LearnerStoreReports(role, loop, checkpoints, objects, core.identity().secureRandom()));
         this.readPoints = new ReadPoints(role, loop, log);
+        this.index = new StreamIndex(log,
+                checkpoints.store() == null ? null : description.learnerDirectory().resolve(StreamIndex.DIRECTORY));
+        log.selectBy(index::select);
+        PropertyValues properties = description.properties();
+        this.consumers = new Consumers(role, loop, log, index, checkpoints.store() != null ? retention(properties)
+                : new Retention(properties.get(MEMORY_INSTANCES), properties.get(MEMORY_BYTES), Long.MAX_VALUE));
+        this.streamChecks = new StreamChecks(log, index, consumers, readPoints);
         LearnerSettings settings = settings(description);
         // No acceptor takes a learner for gone before its lease is over.
         Duration excludeAfter = Duration.ofNanos(Math.max(settings.trim().goneNanos(), settings.leaseNanos()));
@@ -138,9 +149,7 @@ public final class LearnerPart implements RolePart {
             case DURABLE -> new DurableLearnerStore(description.learnerDirectory(),
                     StoreIdentity.draw(description.cluster().name(), RoleType.LEARNER, description.id(),
                             identity.drawStorageId(), identity.secureRandom()),
-                    new Retention(properties.get(RETENTION_INSTANCES), properties.get(RETENTION_BYTES),
-                            properties.get(RETENTION_AGE).toMillis()),
-                    System::currentTimeMillis, commitTimes, description.continuation());
+                    retention(properties), System::currentTimeMillis, commitTimes, description.continuation());
             case MEMORY -> new MemoryLearnerStore(identity.drawStorageId());
         };
         closeLater.accept(store::close);
@@ -152,6 +161,11 @@ public final class LearnerPart implements RolePart {
             throw new StoreUnusableException("the store in " + store.state().directory()
                     + " is damaged, and what is left of it is not used: " + e.getMessage(), e);
         }
+    }
+
+    private static Retention retention(PropertyValues properties) {
+        return new Retention(properties.get(RETENTION_INSTANCES), properties.get(RETENTION_BYTES),
+                properties.get(RETENTION_AGE).toMillis());
     }
 
     private static LearnerSettings settings(NodeDescription description) {
@@ -242,6 +256,14 @@ public final class LearnerPart implements RolePart {
         return states;
     }
 
+    public Consumers consumers() {
+        return consumers;
+    }
+
+    public StreamChecks streamChecks() {
+        return streamChecks;
+    }
+
     public ReadPoints readPoints() {
         return readPoints;
     }
@@ -294,6 +316,7 @@ public final class LearnerPart implements RolePart {
     @Override
     public void start() {
         diskWatch.start();
+        index.resume();
         catchUp.start();
     }
 
@@ -303,6 +326,7 @@ public final class LearnerPart implements RolePart {
         catchUp.stop();
         checkpointCalls.close();
         objects.close();
+        index.close();
         diskWatch.close();
         log.close();
     }

@@ -93,7 +93,8 @@ final class BinaryBatch {
             return old;
         }
         int wanted = old.position() + bytes;
-        ByteBuffer larger = ByteBuffer.allocate(Math.max(wanted, Math.min(FRAME_BYTES, 2 * old.capacity())));
+        ByteBuffer larger = ByteBuffer.allocate(Math.max(wanted,
+                old.position() < FRAME_BYTES ? Math.min(FRAME_BYTES, 2 * old.capacity()) : 2 * old.position()));
         larger.put(old.flip());
         frame = larger;
         return larger;

@@ -4,6 +4,7 @@ import io.synod.learner.log.DeliveredLog;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.stream.LabeledValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -18,7 +19,7 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
     /** The subprotocol of {@link Binary}. */
     String BINARY_PROTOCOL = "synod.binary.v1";
 
-    /** The subprotocol of {@link Binary} frames that also have the log's time. */
+    /** The subprotocol of {@link Binary} frames that also have the log's time, and values with their labels. */
     String TIMED_PROTOCOL = "synod.binary.v2";
 
     /** All subprotocols. A client gets the first one of its own list that is among them. */
@@ -31,7 +32,7 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
     void progress(long next) throws IOException;
 
     /** One JSON text frame a value. What is read together is written to the connection together. */
-    final class Json implements Frames {
+    final class Json extends DeliveredValue.Maker implements Frames {
 
         private final SubscriberSocket remote;
         private final ValueJson json;
@@ -46,9 +47,14 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
         }
 
         @Override
-        public void accept(long instance, int index, SessionId session, long number, Bytes value) {
+        protected String logId() {
+            return logText();
+        }
+
+        @Override
+        protected void take(DeliveredValue value, boolean hasMore) {
             try {
-                remote.sendText(json.write(DeliveredValue.of(instance, index, session, number, value, logText())));
+                remote.sendText(json.write(value));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -80,18 +86,29 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
         private final SubscriberSocket remote;
         private final DeliveredLog log;
         private final BinaryBatch batch;
+        private final boolean hasLabels;
 
         /** @param protocol one of {@link #PROTOCOLS} */
         public Binary(SubscriberSocket remote, DeliveredLog log, String protocol) {
-            this.batch = new BinaryBatch(protocol.equals(TIMED_PROTOCOL));
+            this.hasLabels = protocol.equals(TIMED_PROTOCOL);
+            this.batch = new BinaryBatch(hasLabels);
             this.remote = remote;
             this.log = log;
         }
 
         @Override
         public void accept(long instance, int index, SessionId session, long number, Bytes value) {
-            LogId logId = log.logId();
-            if (batch.add(logId, instance, index, session, number, value)) {
+            add(instance, index, session, number, value, false);
+        }
+
+        @Override
+        public void acceptLabeled(long instance, int index, SessionId session, long number, LabeledValue value) {
+            add(instance, index, session, number, hasLabels ? value.whole() : value.value(), value.hasMore());
+        }
+
+        /** No frame ends within an append (rule T2). */
+        private void add(long instance, int index, SessionId session, long number, Bytes value, boolean hasMore) {
+            if (batch.add(log.logId(), instance, index, session, number, value) && !hasMore) {
                 try {
                     flush();
                 } catch (IOException e) {

@@ -2,12 +2,19 @@ package io.synod.node.reading;
 
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.LogPosition;
+import io.synod.learner.log.LogSearch;
 import io.synod.learner.log.PositionGoneException;
+import io.synod.learner.log.Selection;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.stream.StreamFilter;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class ReadParameters {
 
     /** What {@link #start} understands. */
-    static final String FROM_ALLOWED = LogPosition.ALLOWED + ", or earliest, or latest";
+    static final String FROM_ALLOWED =
+            LogPosition.ALLOWED + ", or a time such as 2026-12-24T18:00:00Z, or earliest, or latest";
 
     private static final int SHOWN_CHARS_MAX = 60;
 
@@ -36,7 +44,7 @@ public final class ReadParameters {
                         "there is no parameter '" + name + "'; the parameters are " + String.join(", ",
                                 names));
             }
-            if (values.length > 1) {
+            if (values.length > 1 && !name.equals("stream")) {
                 throw ProblemException.badRequest("parameter " + name + " is given " + values.length
                         + " times; must be given once");
             }
@@ -55,20 +63,49 @@ public final class ReadParameters {
         return values == null || values.length == 0 ? null : values[0];
     }
 
-    /** {@code from}: where to begin. */
+    /** {@code from} and {@code stream}: where to begin, and which values are wanted. */
     public Start start(DeliveredLog log, String otherwise) {
         String from = text("from");
+        Selection selection = log.select(filter());
         return switch (from == null ? otherwise : from) {
-            case "earliest" -> new Start(LogPosition.atStartOf(log.first()), true);
-            case "latest" -> new Start(LogPosition.atStartOf(log.last() + 1), false);
+            case "earliest" -> new Start(LogPosition.atStartOf(log.first()), true, selection);
+            case "latest" -> new Start(LogPosition.atStartOf(log.last() + 1), false, selection);
             case String named -> {
                 LogPosition position = LogPosition.parse(named);
-                if (position == null) {
-                    throw wrong("from", named, FROM_ALLOWED);
-                }
-                yield new Start(position, false);
+                long instance = position == null ? LogSearch.firstAt(log, millisOf(named)) : 0;
+                yield position == null ? new Start(LogPosition.atStartOf(instance), instance <= log.first(), selection)
+                        : new Start(position, false, selection);
             }
         };
+    }
+
+    private static long millisOf(String time) {
+        try {
+            // The plus of an offset becomes a blank in a query that is typed by hand.
+            return OffsetDateTime.parse(time.replace(' ', '+')).toInstant().toEpochMilli();
+        } catch (DateTimeException | ArithmeticException e) {
+            throw wrong("from", time, FROM_ALLOWED);
+        }
+    }
+
+    /** Names have no control characters, so one parameter may also have several, each in a line. */
+    private @Nullable StreamFilter filter() {
+        String[] streams = given.get("stream");
+        try {
+            return streams == null ? null
+                    : StreamFilter.of(Stream.of(streams).flatMap(text -> Stream.of(text.split("\n", -1))).toList());
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badRequest(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** {@code order}: whether the log is read backwards. */
+    public boolean isNewestFirst() {
+        String order = Objects.requireNonNullElse(text("order"), "oldest");
+        if (!order.equals("oldest") && !order.equals("newest")) {
+            throw wrong("order", order, "oldest or newest");
+        }
+        return order.equals("newest");
     }
 
     /** {@code client}: the session whose values are wanted, or null for all. */
@@ -130,8 +167,14 @@ public final class ReadParameters {
      *
      * @param position the position
      * @param earliest whether it was asked for as the earliest: if that goes before it is read, the next is the earliest
+     * @param selection the values that are wanted
      */
-    public record Start(LogPosition position, boolean earliest) {
+    public record Start(LogPosition position, boolean earliest, Selection selection) {
+
+        /** Begins a read of all values. */
+        public Start(LogPosition position, boolean earliest) {
+            this(position, earliest, Selection.ALL);
+        }
 
         /**
          * Reads from the start on.
@@ -142,7 +185,7 @@ public final class ReadParameters {
             LogPosition from = position;
             while (true) {
                 try {
-                    return log.read(from, valuesMax, bytesMax, consumer);
+                    return log.read(from, valuesMax, bytesMax, selection, consumer);
                 } catch (PositionGoneException e) {
                     if (!earliest) {
                         throw e;

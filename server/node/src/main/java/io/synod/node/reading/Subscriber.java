@@ -9,6 +9,7 @@ import io.synod.logging.Logger;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.stream.LabeledValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CountDownLatch;
@@ -151,7 +152,7 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
             }
             try {
                 position = begun
-                        ? delivered.read(position, VALUES_A_READ, BYTES_A_READ, this)
+                        ? delivered.read(position, VALUES_A_READ, BYTES_A_READ, subscription.start().selection(), this)
                         : subscription.start().read(delivered, VALUES_A_READ, BYTES_A_READ, this);
                 begun = true;
             } catch (PositionGoneException e) {
@@ -221,6 +222,14 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
     public void accept(long valueInstance, int index, SessionId session, long number, Bytes value) {
         if (subscription.client() == null || subscription.client().equals(session)) {
             frames.accept(valueInstance, index, session, number, value);
+            sent++;
+        }
+    }
+
+    @Override
+    public void acceptLabeled(long valueInstance, int index, SessionId session, long number, LabeledValue value) {
+        if (subscription.client() == null || subscription.client().equals(session)) {
+            frames.acceptLabeled(valueInstance, index, session, number, value);
             sent++;
         }
     }

@@ -23,7 +23,7 @@ public record Subscription(ReadParameters.Start start, @Nullable SessionId clien
      * @throws ProblemException if something is not allowed
      */
     public static Subscription of(Map<String, String[]> query, DeliveredLog log) {
-        ReadParameters parameters = new ReadParameters(query, "from", "client", "log", "progress", "ticket");
+        ReadParameters parameters = new ReadParameters(query, "from", "stream", "client", "log", "progress", "ticket");
         return new Subscription(parameters.start(log, "latest"), parameters.client(), parameters.log(),
                 parameters.flag("progress"));
     }

@@ -3,10 +3,10 @@ package io.synod.node.reading;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.LogPosition;
+import io.synod.learner.log.LogSearch;
 import io.synod.learner.log.LogWatch;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.node.problem.ProblemException;
-import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +37,7 @@ public final class ValuePages {
      * @param next where the next page begins; without values and up to {@code lastInstance}, where the search continues
      * @param firstInstance the first instance that is retained
      * @param lastInstance the last instance that was delivered
+     * @param complete false if the read began at the earliest value, or went back to it, and retention has dropped earlier ones (rule T10)
      * @param stopped why nothing more will be delivered here; absent while more may be
      * @param paused why nothing is delivered here for now; absent while deliveries go on
      */
@@ -46,6 +47,7 @@ public final class ValuePages {
             String next,
             long firstInstance,
             long lastInstance,
+            boolean complete,
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String stopped,
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String paused) {}
 
@@ -74,12 +76,17 @@ public final class ValuePages {
      * @throws PositionGoneException if the page begins before what is retained
      */
     public Page page(Map<String, String[]> query, Room room) throws InterruptedException {
-        ReadParameters given = new ReadParameters(query, "from", "limit", "wait", "client", "log");
-        ReadParameters.Start start = given.start(log, "earliest");
+        ReadParameters given = new ReadParameters(query, "from", "stream", "order", "limit", "wait", "client", "log");
+        boolean backwards = given.isNewestFirst();
+        if (backwards && (given.text("wait") != null || given.client() != null)) {
+            throw ProblemException.badRequest("order=newest takes neither wait nor client");
+        }
+        ReadParameters.Start start = given.start(log, backwards ? "latest" : "earliest");
         Reader reader = new Reader(start, given.client(), (int) given.number("limit", LIMIT_DEFAULT, 1, LIMIT_MAX));
         long waitMillis = given.number("wait", 0, 0, WAIT_MILLIS_MAX);
         ReadProblems.requireSameLog(log, given.log(), start.position());
-        Page page = page(reader, Duration.ofMillis(waitMillis).toNanos(), room);
+        Page page =
+                backwards ? pageBackwards(reader, room) : page(reader, Duration.ofMillis(waitMillis).toNanos(), room);
         // The log may have become known while there was nothing to read.
         ReadProblems.requireSameLog(log, given.log(), start.position());
         return page;
@@ -105,9 +112,23 @@ public final class ValuePages {
                 }
             }
         }
-        return new Page(
-                log.logId().toString(), reader.values, next.toString(), log.first(), log.last(), log.stopped(),
-                log.paused());
+        return pageOf(reader, next, reader.start.earliest());
+    }
+
+    private Page pageBackwards(Reader reader, Room room) throws InterruptedException {
+        enter(room);
+        LogPosition next = reader.start.position();
+        LogPosition first = LogPosition.atStartOf(log.first());
+        for (int reads = 0; reads < READS_MAX && reader.values.isEmpty()
+                && (reads == 0 || !next.equals(first)); reads++) {
+            next = LogSearch.readBackwards(log, next, reader.limit, PAGE_BYTES_MAX, reader.start.selection(), reader);
+        }
+        return pageOf(reader, next, next.index() == 0 && next.instance() <= log.first());
+    }
+
+    private Page pageOf(Reader reader, LogPosition next, boolean hasBeginning) {
+        return new Page(log.logId().toString(), reader.values, next.toString(), log.first(), log.last(),
+                !hasBeginning || log.first() <= 1, log.stopped(), log.paused());
     }
 
     private static void enter(Room room) throws InterruptedException {
@@ -117,13 +138,14 @@ public final class ValuePages {
     }
 
     /** Reads the values of one page. */
-    private final class Reader {
+    private final class Reader extends DeliveredValue.Maker {
 
         private final ReadParameters.Start start;
         private final @Nullable SessionId client;
         private final int limit;
         private final List<DeliveredValue> values = new ArrayList<>();
         private boolean brokeOff;
+        private boolean isInAppend;
 
         Reader(ReadParameters.Start start, @Nullable SessionId client, int limit) {
             this.start = start;
@@ -145,14 +167,14 @@ public final class ValuePages {
         LogPosition read(@Nullable LogPosition from) {
             int valuesMax = client == null ? limit : VALUES_A_SCAN;
             LogPosition next = from == null
-                    ? start.read(log, valuesMax, PAGE_BYTES_MAX, this::add)
-                    : log.read(from, valuesMax, PAGE_BYTES_MAX, this::add);
+                    ? start.read(log, valuesMax, PAGE_BYTES_MAX, this)
+                    : log.read(from, valuesMax, PAGE_BYTES_MAX, start.selection(), this);
             for (int reads = 1; values.isEmpty() && next.instance() <= log.last(); reads++) {
                 if (reads == READS_MAX) {
                     brokeOff = true;
                     return next;
                 }
-                next = log.read(next, valuesMax, PAGE_BYTES_MAX, this::add);
+                next = log.read(next, valuesMax, PAGE_BYTES_MAX, start.selection(), this);
             }
             if (client == null || values.size() < limit) {
                 return next;
@@ -162,10 +184,20 @@ public final class ValuePages {
             return new LogPosition(last.instance(), last.index() + 1);
         }
 
-        private void add(long instance, int index, SessionId session, long number, Bytes value) {
-            if (values.size() < limit && (client == null || client.equals(session))) {
-                values.add(DeliveredValue.of(instance, index, session, number, value, null));
-            }
+        @Override
+        protected boolean wants(long instance, SessionId session) {
+            return client == null || client.equals(session) && (values.size() < limit || isInAppend);
+        }
+
+        @Override
+        protected @Nullable String logId() {
+            return null;
+        }
+
+        @Override
+        protected void take(DeliveredValue value, boolean hasMore) {
+            values.add(value);
+            isInAppend = hasMore;
         }
     }
 }

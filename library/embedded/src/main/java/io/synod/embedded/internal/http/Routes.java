@@ -1,5 +1,6 @@
 package io.synod.embedded.internal.http;
 
+import io.synod.cluster.HttpStreamCalls;
 import io.synod.learner.peer.PeerServer;
 import io.synod.learner.storage.Checkpoint;
 import io.synod.node.ServerNode;
@@ -7,6 +8,7 @@ import io.synod.node.learner.CheckpointCalls;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
+import io.synod.node.reading.BinaryPages;
 import io.synod.node.reading.PageRooms;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReadPosition;
@@ -79,10 +81,11 @@ final class Routes {
                 ok(exchange, learner.checkpointCalls().list(name(given), given.flag("all")));
             }
             case "/ws/values" -> ServerWebSocket.serve(exchange, subscribers, learner.log(), silenceNanosMax);
-            case "/peer/state" -> {
-                byte[] state = learner.states().newest();
-                exchange.body(HttpURLConnection.HTTP_OK, BYTES, state.length).write(state);
-            }
+            case "/api/consumers" -> ok(exchange, learner.consumers().list());
+            case HttpStreamCalls.PATH -> bytes(exchange, new byte[] {(byte) learner.streamChecks().level()});
+            case "/peer/values" ->
+                    bytes(exchange, new BinaryPages(learner.log(), learner.streamChecks()).page(head.query()));
+            case "/peer/state" -> bytes(exchange, learner.states().newest());
             default -> peer(exchange);
         }
     }
@@ -117,6 +120,8 @@ final class Routes {
                 ok(exchange, learner.trims().trim(Objects.requireNonNullElse(body.text("instance"), ""),
                         body.text("exclude"), exchange::audit));
             }
+            case HttpStreamCalls.PATH ->
+                    bytes(exchange, learner.streamChecks().check(exchange.head().query(), exchange.requestBody()));
             case "/actuator/backup" -> backup(exchange, JsonBody.of(exchange));
             default -> throw unknown(exchange.head());
         }
@@ -129,6 +134,10 @@ final class Routes {
 
     private static void ok(Exchange exchange, Object body) throws IOException {
         exchange.json(HttpURLConnection.HTTP_OK, JsonMapper.shared().writeValueAsBytes(body));
+    }
+
+    private static void bytes(Exchange exchange, byte[] body) throws IOException {
+        exchange.body(HttpURLConnection.HTTP_OK, BYTES, body.length).write(body);
     }
 
     private static String name(ReadParameters given) {

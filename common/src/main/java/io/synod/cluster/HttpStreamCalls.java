@@ -1,0 +1,70 @@
+package io.synod.cluster;
+
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.AppendFindings;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.submission.AppendOutcome;
+import io.synod.submission.StreamCalls;
+import io.synod.udp.PeerAddress;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Asks a learner in another process about streams. */
+public record HttpStreamCalls(ServiceCalls calls, PeerAddress address) implements StreamCalls {
+
+    /** The path of both calls. */
+    public static final String PATH = "/peer/streams";
+
+    private static final Duration LEVEL_MAX = Duration.ofSeconds(3);
+    private static final Duration CHECK_MAX = Duration.ofSeconds(15);
+    private static final Pattern DETAIL = Pattern.compile("\"detail\"\\s*:\\s*\"([^\"]*)\"");
+
+    @Override
+    public int streamLevel() throws IOException {
+        ServiceCalls.Answer answer = calls.call(address, PATH, null, LEVEL_MAX);
+        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+            return 0;
+        }
+        if (answer.status() != HttpURLConnection.HTTP_OK || answer.body().length != 1) {
+            throw new IOException(refusal(answer.status(), answer.body()));
+        }
+        return answer.body()[0];
+    }
+
+    @Override
+    public AppendFindings check(LogId log, AtomicAppend append)
+            throws IOException, InterruptedException, ImpossibleException {
+        HttpRequest.Builder request = HttpRequest
+                .newBuilder(URI.create(calls.scheme() + "://" + address + PATH + "?log=" + log)).timeout(CHECK_MAX)
+                .header("Content-Type", "application/octet-stream")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(append.toBytes().toByteArray()));
+        HttpResponse<byte[]> answer =
+                calls.client().send(calls.authorize(request).build(), HttpResponse.BodyHandlers.ofByteArray());
+        if (answer.statusCode() == HttpURLConnection.HTTP_CONFLICT) {
+            throw new ImpossibleException(AppendOutcome.Obstacle.OTHER_LOG,
+                    refusal(answer.statusCode(), answer.body()));
+        }
+        if (answer.statusCode() != HttpURLConnection.HTTP_OK) {
+            throw new IOException(refusal(answer.statusCode(), answer.body()));
+        }
+        return AppendFindings.read(answer.body());
+    }
+
+    /** Returns a status with the detail of its problem, for people. */
+    public static String refusal(int status, byte[] body) {
+        Matcher detail = DETAIL.matcher(new String(body, StandardCharsets.UTF_8));
+        return "it answers " + status + (detail.find() ? ": " + detail.group(1) : "");
+    }
+
+    @Override
+    public String toString() {
+        return "the learner at " + address;
+    }
+}

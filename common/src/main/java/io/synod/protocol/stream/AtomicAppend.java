@@ -1,0 +1,176 @@
+package io.synod.protocol.stream;
+
+import io.synod.protocol.Bytes;
+import io.synod.protocol.Digest;
+import io.synod.protocol.ProtocolLimits;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Values, moves of consumers and conditions, of which all take effect at one place of the log or none. It is submitted as one value
+ * with a key: the mark of a {@link LabeledValue} with kind 3, a flag for a key that counts (1 byte), the number of values (2), each as a
+ * length (4) and a labeled value, the number of moves (1), each as a name and two places, and the number of conditions (1), each as a name
+ * and a place.
+ *
+ * @param hasKey whether its key is an idempotency key. Otherwise the key is only there so that the client asks for the verdict
+ * @param values labeled values, each with its length before it, as in the body of a run
+ */
+public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves, List<Condition> conditions) {
+
+    /** A value before it is encoded. */
+    public record Value(Labels labels, Bytes bytes) {}
+
+    /** Holds if a stream has no value at or after a place. */
+    public record Condition(String stream, Place since) {}
+
+    /**
+     * Moves a consumer, if it is where the mover says.
+     *
+     * @param from {@link Place#NOWHERE} for a consumer that does not exist yet
+     * @param to {@link Place#NOWHERE} to delete the consumer
+     */
+    public record Move(String consumer, Place from, Place to) {}
+
+    /**
+     * Makes an append.
+     *
+     * @throws IllegalArgumentException if it exceeds a bound, which the message names
+     */
+    public static AtomicAppend of(boolean hasKey, List<Value> values, List<Move> moves, List<Condition> conditions) {
+        StreamLimits.requireAtMost(values.size(), StreamLimits.VALUES_AN_APPEND_MAX, "an append", "values");
+        StreamLimits.requireAtMost(moves.size(), StreamLimits.MOVES_MAX, "an append", "moves of consumers");
+        StreamLimits.requireAtMost(conditions.size(), StreamLimits.CONDITIONS_MAX, "an append", "conditions");
+        moves.forEach(move -> StreamLimits.name("consumer", move.consumer));
+        conditions.forEach(condition -> StreamLimits.stream(condition.stream));
+        if (movesOneTwice(moves)) {
+            throw new IllegalArgumentException("an append moves one consumer twice; must move each once at most");
+        }
+        List<Bytes> encoded = new ArrayList<>(values.size());
+        for (Value value : values) {
+            Bytes labeled = value.labels.encode(value.bytes, encoded.size() < values.size() - 1);
+            ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + labeled.length()).putInt(labeled.length());
+            labeled.writeTo(out);
+            encoded.add(Bytes.wrap(out.array()));
+        }
+        return new AtomicAppend(hasKey, encoded, List.copyOf(moves), List.copyOf(conditions));
+    }
+
+    private static boolean movesOneTwice(List<Move> moves) {
+        return moves.size() > 1 && moves.stream().map(Move::consumer).distinct().count() < moves.size();
+    }
+
+    public AtomicAppend withConditions(List<Condition> others) {
+        return new AtomicAppend(hasKey, values, moves, others);
+    }
+
+    public AtomicAppend withoutValues() {
+        return new AtomicAppend(false, List.of(), moves, conditions);
+    }
+
+    /** Returns the labeled value at an index. */
+    public Bytes value(int index) {
+        return values.get(index).slice(Integer.BYTES, values.get(index).length() - Integer.BYTES);
+    }
+
+    /** Returns the one value that is submitted. */
+    public Bytes toBytes() {
+        List<Bytes> consumers = moves.stream().map(move -> Bytes.ofUtf8(move.consumer)).toList();
+        List<Bytes> streams = conditions.stream().map(condition -> Bytes.ofUtf8(condition.stream)).toList();
+        ByteBuffer out = ByteBuffer.allocate(LabeledValue.MARK_BYTES + 1 + Short.BYTES + 2 + lengthOf(values, 0)
+                + lengthOf(consumers, 1 + 2 * Place.BYTES) + lengthOf(streams, 1 + Place.BYTES));
+        LabeledValue.putMark(LabeledValue.KIND_APPEND, out).put((byte) (hasKey ? 1 : 0))
+                .putShort((short) values.size());
+        values.forEach(value -> value.writeTo(out));
+        out.put((byte) moves.size());
+        for (int i = 0; i < moves.size(); i++) {
+            consumers.get(i).writeTo(out.put((byte) consumers.get(i).length()));
+            moves.get(i).from.writeTo(out);
+            moves.get(i).to.writeTo(out);
+        }
+        out.put((byte) conditions.size());
+        for (int i = 0; i < conditions.size(); i++) {
+            streams.get(i).writeTo(out.put((byte) streams.get(i).length()));
+            conditions.get(i).since.writeTo(out);
+        }
+        return Bytes.wrap(out.array());
+    }
+
+    private static int lengthOf(List<Bytes> parts, int overhead) {
+        return Math.toIntExact(parts.stream().mapToLong(part -> part.length() + overhead).sum());
+    }
+
+    /** Returns the digest that tells this append from another under its key. It leaves the conditions out (rule T4). */
+    public Digest identity() {
+        return hasKey ? Digest.of(withConditions(List.of()).toBytes()) : Digest.NONE;
+    }
+
+    /** Reads an append; returns null for bytes that are none, and so are a plain value. It never throws. */
+    public static @Nullable AtomicAppend read(Bytes value) {
+        if (LabeledValue.kindOf(value) != LabeledValue.KIND_APPEND) {
+            return null;
+        }
+        ByteBuffer in = value.buffer();
+        int origin = in.position();
+        try {
+            boolean hasKey = in.position(origin + LabeledValue.MARK_BYTES).get() != 0;
+            List<Bytes> values = readValues(value, in, origin);
+            List<Move> moves = new ArrayList<>();
+            for (int left = count(in.get(), StreamLimits.MOVES_MAX); left > 0; left--) {
+                moves.add(new Move(readName(in), readPlace(in), readPlace(in)));
+            }
+            List<Condition> conditions = new ArrayList<>();
+            for (int left = count(in.get(), StreamLimits.CONDITIONS_MAX); left > 0; left--) {
+                conditions.add(new Condition(readName(in), readPlace(in)));
+            }
+            return in.hasRemaining() || movesOneTwice(moves) ? null
+                    : new AtomicAppend(hasKey, values, moves, conditions);
+        } catch (BufferUnderflowException | IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    private static List<Bytes> readValues(Bytes value, ByteBuffer in, int origin) {
+        List<Bytes> values = new ArrayList<>();
+        for (int left = count(in.getShort(), StreamLimits.VALUES_AN_APPEND_MAX); left > 0; left--) {
+            int at = in.position() - origin;
+            int length = in.getInt();
+            in.position(in.position() + count(length, in.remaining()));
+            LabeledValue labeled = LabeledValue.of(value.slice(at + Integer.BYTES, length));
+            if (labeled == null || labeled.hasMore() != left > 1) {
+                throw new IllegalArgumentException("a value of an append is not labeled as one");
+            }
+            values.add(value.slice(at, Integer.BYTES + length));
+        }
+        return values;
+    }
+
+    private static int count(int count, int max) {
+        if (count < 0 || count > max) {
+            throw new IllegalArgumentException("a count of " + count);
+        }
+        return count;
+    }
+
+    private static Place readPlace(ByteBuffer in) {
+        Place place = Place.read(in);
+        if (place.instance() < 0 || place.instance() > ProtocolLimits.INSTANCE_MAX || place.index() < 0) {
+            throw new IllegalArgumentException("the place " + place);
+        }
+        return place.isNowhere() ? Place.NOWHERE : place;
+    }
+
+    /** A name must come back as the same bytes, since snapshots keep the names of consumers. */
+    private static String readName(ByteBuffer in) {
+        byte[] bytes = new byte[Byte.toUnsignedInt(in.get())];
+        in.get(bytes);
+        String name = new String(bytes, StandardCharsets.UTF_8);
+        if (!Bytes.ofUtf8(name).equals(Bytes.wrap(bytes))) {
+            throw new IllegalArgumentException("a name that is no UTF-8");
+        }
+        return name;
+    }
+}

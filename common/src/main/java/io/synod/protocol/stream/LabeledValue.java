@@ -1,0 +1,122 @@
+package io.synod.protocol.stream;
+
+import io.synod.protocol.Bytes;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value with streams or headers, as the log has it: a mark (7 bytes), a kind (1), the number of streams (1), each as a length (1) and
+ * its name, the length of the headers (2), each as a name (1 + bytes) and a text (2 + bytes), and the value itself. Bytes that do not fit
+ * this layout are a plain value.
+ *
+ * @param whole all of these bytes
+ * @param headersAt where the length of the headers stands in them
+ */
+public record LabeledValue(Bytes whole, int headersAt) {
+
+    static final int MARK_BYTES = Long.BYTES;
+    static final int KIND_LAST = 1;
+    static final int KIND_FOLLOWED = 2;
+    static final int KIND_APPEND = 3;
+
+    /** The mark was drawn at random, so that no value of an application begins with it. */
+    private static final int MARK_HIGH = 0xC7_4A_E1_09;
+
+    private static final int MARK_LOW = 0x8D_F2_35_00;
+    private static final int KIND_BITS = 0xFF;
+
+    /** Returns whether a value begins with the mark. */
+    public static boolean isMarked(Bytes value) {
+        return value.length() >= MARK_BYTES && isMarkedAt(value, 0);
+    }
+
+    /** Returns whether the mark stands at an offset, from which on there are 8 bytes or more. */
+    public static boolean isMarkedAt(Bytes bytes, int offset) {
+        return bytes.intAt(offset) == MARK_HIGH && (bytes.intAt(offset + Integer.BYTES) & ~KIND_BITS) == MARK_LOW;
+    }
+
+    static int kindOf(Bytes value) {
+        return isMarked(value) ? value.at(MARK_BYTES - 1) : 0;
+    }
+
+    static ByteBuffer putMark(int kind, ByteBuffer out) {
+        return out.putInt(MARK_HIGH).putInt(MARK_LOW | kind);
+    }
+
+    /** Reads a value; returns null for a plain one. It never throws. */
+    public static @Nullable LabeledValue of(Bytes value) {
+        int kind = kindOf(value);
+        if (kind != KIND_LAST && kind != KIND_FOLLOWED || value.length() == MARK_BYTES) {
+            return null;
+        }
+        int streams = unsigned(value, MARK_BYTES);
+        int at = MARK_BYTES + 1;
+        for (int i = 0; i < streams && at < value.length(); i++) {
+            at += 1 + unsigned(value, at);
+        }
+        if (streams > StreamLimits.STREAMS_A_VALUE_MAX || at + Short.BYTES > value.length()) {
+            return null;
+        }
+        int end = at + Short.BYTES + twoBytes(value, at);
+        return end <= value.length() && areHeaders(value, at + Short.BYTES, end) ? new LabeledValue(value, at) : null;
+    }
+
+    private static boolean areHeaders(Bytes value, int from, int end) {
+        int at = from;
+        while (at < end) {
+            at += 1 + unsigned(value, at);
+            if (at + Short.BYTES > end) {
+                return false;
+            }
+            at += Short.BYTES + twoBytes(value, at);
+        }
+        return at == end;
+    }
+
+    private static int unsigned(Bytes bytes, int at) {
+        return Byte.toUnsignedInt(bytes.at(at));
+    }
+
+    private static int twoBytes(Bytes bytes, int at) {
+        return unsigned(bytes, at) << Byte.SIZE | unsigned(bytes, at + 1);
+    }
+
+    /** Returns whether another value of the same append follows. */
+    public boolean hasMore() {
+        return whole.at(MARK_BYTES - 1) == KIND_FOLLOWED;
+    }
+
+    /** Returns the names of the streams, in UTF-8. */
+    public List<Bytes> streams() {
+        List<Bytes> names = new ArrayList<>(unsigned(whole, MARK_BYTES));
+        for (int at = MARK_BYTES + 1; at < headersAt; at += 1 + unsigned(whole, at)) {
+            names.add(whole.slice(at + 1, unsigned(whole, at)));
+        }
+        return names;
+    }
+
+    public Labels labels() {
+        Map<String, String> headers = new LinkedHashMap<>();
+        int at = headersAt + Short.BYTES;
+        while (at < valueAt()) {
+            String name = whole.slice(at + 1, unsigned(whole, at)).utf8();
+            at += 1 + unsigned(whole, at);
+            headers.put(name, whole.slice(at + Short.BYTES, twoBytes(whole, at)).utf8());
+            at += Short.BYTES + twoBytes(whole, at);
+        }
+        return new Labels(streams().stream().map(Bytes::utf8).toList(), headers);
+    }
+
+    private int valueAt() {
+        return headersAt + Short.BYTES + twoBytes(whole, headersAt);
+    }
+
+    /** Returns the application's own bytes. */
+    public Bytes value() {
+        return whole.slice(valueAt(), whole.length() - valueAt());
+    }
+}

@@ -1,0 +1,55 @@
+package io.synod.protocol.stream;
+
+import io.synod.protocol.Bytes;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects the values that belong to any of some streams.
+ *
+ * @param patterns at least one
+ */
+public record StreamFilter(List<StreamFilter.Pattern> patterns) {
+
+    /** A reader may name so many streams and prefixes. */
+    public static final int PATTERNS_MAX = 16;
+
+    /** The name of a stream, or what the names of several begin with. */
+    public record Pattern(Bytes name, boolean isPrefix) {
+
+        boolean matches(Bytes stream) {
+            return isPrefix ? stream.length() >= name.length() && stream.slice(0, name.length()).equals(name)
+                    : stream.equals(name);
+        }
+    }
+
+    /**
+     * Reads names of streams, of which one that ends in an asterisk stands for a prefix.
+     *
+     * @throws IllegalArgumentException if they exceed a bound, which the message names
+     */
+    public static StreamFilter of(List<String> texts) {
+        StreamLimits.requireAtMost(texts.size(), PATTERNS_MAX, "a read", "streams and prefixes");
+        return new StreamFilter(texts.stream().map(StreamFilter::pattern).toList());
+    }
+
+    private static Pattern pattern(String text) {
+        return !text.endsWith("*") ? new Pattern(StreamLimits.stream(text), false)
+                : new Pattern(text.length() == 1 ? Bytes.EMPTY
+                        : StreamLimits.name("stream", text.substring(0, text.length() - 1)), true);
+    }
+
+    /** @param value null for a plain value */
+    public boolean matches(@Nullable LabeledValue value) {
+        if (value != null) {
+            for (Bytes stream : value.streams()) {
+                for (Pattern pattern : patterns) {
+                    if (pattern.matches(stream)) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
+    }
+}

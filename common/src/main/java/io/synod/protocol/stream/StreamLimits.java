@@ -1,0 +1,79 @@
+package io.synod.protocol.stream;
+
+import io.synod.protocol.Bytes;
+
+/** The bounds of names, headers and appends. Each check throws an {@link IllegalArgumentException} that names the bound. */
+public final class StreamLimits {
+
+    /** The longest name of a stream, a consumer or a header, in bytes of UTF-8. */
+    public static final int NAME_BYTES_MAX = 255;
+
+    public static final int STREAMS_A_VALUE_MAX = 8;
+
+    /** The names and values of a value's headers have so many bytes of UTF-8 together at most. */
+    public static final int HEADER_BYTES_MAX = 4_096;
+
+    public static final int VALUES_AN_APPEND_MAX = 1_000;
+    public static final int CONDITIONS_MAX = 100;
+    public static final int MOVES_MAX = 16;
+
+    /** How many consumers a log may have (rule T8). */
+    public static final int CONSUMERS_MAX = 4_096;
+
+    /** Learners remember the last position of so many streams (rule T5). */
+    public static final int REMEMBERED_STREAMS = 262_144;
+
+    private static final int SHOWN_CHARS_MAX = 40;
+
+    private StreamLimits() {}
+
+    /** Returns the bytes of a stream's name. A name must not end in an asterisk, which stands for a prefix where streams are read. */
+    public static Bytes stream(String name) {
+        if (name.endsWith("*")) {
+            throw new IllegalArgumentException(
+                    "the stream " + shown(name) + " ends in *, which stands for a prefix; a name must not");
+        }
+        return name("stream", name);
+    }
+
+    /**
+     * Returns the bytes of a name.
+     *
+     * @param kind what has the name, for the message
+     */
+    public static Bytes name(String kind, String name) {
+        Bytes bytes = Bytes.ofUtf8(name);
+        if (bytes.isEmpty() || bytes.length() > NAME_BYTES_MAX) {
+            throw new IllegalArgumentException("the name of the " + kind + " " + shown(name) + " has " + bytes.length()
+                    + " bytes; must have 1 to " + NAME_BYTES_MAX);
+        }
+        if (!isText(name, false)) {
+            throw new IllegalArgumentException(
+                    "the name of the " + kind + " " + shown(name) + " must be Unicode text without control characters");
+        }
+        return bytes;
+    }
+
+    /** Returns whether a text has a form in UTF-8, and no control characters unless they are allowed. */
+    static boolean isText(String text, boolean allowsControls) {
+        for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+            int point = text.codePointAt(i);
+            if (!allowsControls && Character.isISOControl(point)
+                    || point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    static void requireAtMost(int count, int max, String whole, String parts) {
+        if (count > max) {
+            throw new IllegalArgumentException(whole + " has " + count + " " + parts + "; must have at most " + max);
+        }
+    }
+
+    static String shown(String text) {
+        String start = text.length() > SHOWN_CHARS_MAX ? text.substring(0, SHOWN_CHARS_MAX) + "..." : text;
+        return "'" + start.replaceAll("[\\p{Cc}\\p{Cs}]", "?") + "'";
+    }
+}

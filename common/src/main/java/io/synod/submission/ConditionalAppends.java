@@ -1,0 +1,213 @@
+package io.synod.submission;
+
+import io.synod.client.RefusalReason;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.Levels;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.AppendFindings;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.StreamLimits;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Submits appends, and finds out why one was refused. Learners judge a condition by a bounded table, so an old one may fail although
+ * its stream is unchanged. Such an append is submitted again with a newer position (rule T6). Thread-safe.
+ */
+public final class ConditionalAppends {
+
+    /** No idempotency key is one byte outside of printable ASCII. */
+    private static final byte NO_KEY = 2;
+
+    /** Submits a value with a key, and tells its outcome once. */
+    @FunctionalInterface
+    public interface Submitter {
+        void submit(Bytes value, Bytes key, Consumer<ValueOutcome> outcome) throws InterruptedException;
+    }
+
+    private final Submitter submitter;
+    private final Supplier<? extends List<? extends StreamCalls>> learners;
+    private final Supplier<LogId> presentLog;
+    private final long deadlineNanos;
+    private final AtomicLong numbers = new AtomicLong();
+    private volatile boolean isSupported;
+
+    /**
+     * @param presentLog gives the log that the submitter writes to
+     * @param deadlineNanos for how long an append is tried again
+     */
+    public ConditionalAppends(Submitter submitter, Supplier<? extends List<? extends StreamCalls>> learners,
+            Supplier<LogId> presentLog, long deadlineNanos) {
+        this.submitter = submitter;
+        this.learners = learners;
+        this.presentLog = presentLog;
+        this.deadlineNanos = deadlineNanos;
+    }
+
+    /**
+     * Makes sure that the cluster has streams (rule T12). Until that is known it asks all learners, and waits for them.
+     *
+     * @throws StreamCalls.ImpossibleException if it has none, or no learner answers
+     */
+    public void requireStreams() throws StreamCalls.ImpossibleException, InterruptedException {
+        if (isSupported) {
+            return;
+        }
+        String silent = "";
+        boolean isAnswered = false;
+        for (StreamCalls learner : learners.get()) {
+            try {
+                int level = learner.streamLevel();
+                if (level < Levels.LINKS) {
+                    throw new StreamCalls.ImpossibleException(AppendOutcome.Obstacle.NOT_UPGRADED,
+                            (level == 0 ? learner + " is of a version without streams"
+                                    : "the log is at protocol level " + level + ", which has no streams")
+                                    + ": upgrade all servers, and run 'synod upgrade'");
+                }
+                isAnswered = true;
+            } catch (IOException e) {
+                silent = learner + ": " + e.getMessage();
+            }
+        }
+        if (!isAnswered) {
+            throw new StreamCalls.ImpossibleException(AppendOutcome.Obstacle.UNAVAILABLE,
+                    "no learner says whether the cluster has streams (" + silent + ")");
+        }
+        isSupported = true;
+    }
+
+    /**
+     * Submits an append. It may wait for room, and for learners at the first call or if the positions are of a former log.
+     *
+     * @param key the idempotency key, exactly if the append says that it has one
+     * @param log the log that the append's positions are of; unknown for the present one
+     * @param outcome is told the outcome once, on any thread; it must not wait
+     */
+    public void submit(AtomicAppend append, @Nullable Bytes key, LogId log, Consumer<AppendOutcome> outcome)
+            throws InterruptedException {
+        try {
+            requireStreams();
+            if (log.isKnown() && !log.equals(presentLog.get())) {
+                var unused = check(log, append);
+            }
+        } catch (StreamCalls.ImpossibleException e) {
+            outcome.accept(e.outcome());
+            return;
+        }
+        attempt(append, key, System.nanoTime() + deadlineNanos, outcome);
+    }
+
+    private void attempt(AtomicAppend append, @Nullable Bytes key, long endNanos, Consumer<AppendOutcome> outcome)
+            throws InterruptedException {
+        Bytes named = key != null ? key : Bytes
+                .wrap(ByteBuffer.allocate(1 + Long.BYTES).put(NO_KEY).putLong(numbers.incrementAndGet()).array());
+        submitter.submit(append.toBytes(), named, result -> {
+            if (result instanceof ValueOutcome.Refused refused && refused.reason() == RefusalReason.CONFLICT) {
+                Thread.ofVirtual().name("synod-conflict").start(() -> explain(append, key, endNanos, outcome));
+            } else {
+                outcome.accept(new AppendOutcome.Submitted(result));
+            }
+        });
+    }
+
+    private void explain(AtomicAppend append, @Nullable Bytes key, long endNanos, Consumer<AppendOutcome> outcome) {
+        try {
+            AppendFindings findings = check(LogId.UNKNOWN, append);
+            List<AppendOutcome.Conflict> conflicts = conflictsOf(append, findings);
+            if (!conflicts.isEmpty()) {
+                outcome.accept(new AppendOutcome.Conflicting(findings.log(), conflicts));
+            } else {
+                attempt(renewed(append, findings, endNanos), key, endNanos, outcome);
+            }
+        } catch (StreamCalls.ImpossibleException e) {
+            outcome.accept(e.outcome());
+        } catch (InterruptedException | RuntimeException e) {
+            outcome.accept(new AppendOutcome.Impossible(AppendOutcome.Obstacle.UNAVAILABLE,
+                    "the append was refused, and why is not known: " + e));
+        }
+    }
+
+    private static List<AppendOutcome.Conflict> conflictsOf(AtomicAppend append, AppendFindings findings) {
+        List<AppendOutcome.Conflict> conflicts = new ArrayList<>();
+        for (int i = 0; i < append.conditions().size(); i++) {
+            AtomicAppend.Condition condition = append.conditions().get(i);
+            if (findings.conditions().get(i).kind() == AppendFindings.Kind.CHANGED) {
+                conflicts.add(new AppendOutcome.Conflict(false, condition.stream(), condition.since(),
+                        findings.conditions().get(i).place()));
+            }
+        }
+        for (int i = 0; i < append.moves().size(); i++) {
+            AtomicAppend.Move move = append.moves().get(i);
+            if (!findings.consumers().get(i).equals(move.from())) {
+                conflicts.add(
+                        new AppendOutcome.Conflict(true, move.consumer(), move.from(), findings.consumers().get(i)));
+            }
+        }
+        return conflicts;
+    }
+
+    /** Returns the append with the places up to which its streams were found unchanged. */
+    private static AtomicAppend renewed(AtomicAppend append, AppendFindings findings, long endNanos)
+            throws StreamCalls.ImpossibleException {
+        List<AtomicAppend.Condition> conditions = new ArrayList<>();
+        for (AtomicAppend.Condition condition : append.conditions()) {
+            AppendFindings.Finding finding = findings.conditions().get(conditions.size());
+            if (finding.kind() == AppendFindings.Kind.GONE) {
+                throw new StreamCalls.ImpossibleException(AppendOutcome.Obstacle.GONE,
+                        "whether the stream '" + condition.stream() + "' has changed since "
+                                + condition.since() + " is not known, because the log is retained only from "
+                                + finding.place() + " on; read the stream again");
+            }
+            conditions.add(new AtomicAppend.Condition(condition.stream(), finding.place()));
+        }
+        long added = append.moves().stream()
+                .mapToLong(move -> (move.to().isNowhere() ? 0 : 1) - (move.from().isNowhere() ? 0 : 1)).sum();
+        if (findings.consumerCount() + added > StreamLimits.CONSUMERS_MAX) {
+            throw new StreamCalls.ImpossibleException(AppendOutcome.Obstacle.TOO_MANY_CONSUMERS,
+                    "the log has " + findings.consumerCount() + " consumers, and may have " + StreamLimits.CONSUMERS_MAX
+                            + "; 'synod consumers delete' makes room");
+        }
+        if (System.nanoTime() - endNanos > 0) {
+            throw new StreamCalls.ImpossibleException(AppendOutcome.Obstacle.UNAVAILABLE,
+                    "the conditions could not be brought up to date until the deadline");
+        }
+        return append.withConditions(conditions);
+    }
+
+    /**
+     * Asks learners in turn what they find of an append's conditions and moves. Where one has dropped a position, the others are asked too.
+     *
+     * @param log the log that the positions are of; unknown for the present one
+     */
+    public AppendFindings check(LogId log, AtomicAppend append)
+            throws StreamCalls.ImpossibleException, InterruptedException {
+        List<? extends StreamCalls> all = learners.get();
+        int first = ThreadLocalRandom.current().nextInt(Math.max(1, all.size()));
+        AppendFindings lacking = null;
+        String silent = "there is none";
+        for (int i = 0; i < all.size(); i++) {
+            StreamCalls learner = all.get((first + i) % all.size());
+            try {
+                AppendFindings findings = learner.check(log, append.withoutValues());
+                if (findings.conditions().stream().noneMatch(finding -> finding.kind() == AppendFindings.Kind.GONE)) {
+                    return findings;
+                }
+                lacking = findings;
+            } catch (IOException e) {
+                silent = learner + ": " + e.getMessage();
+            }
+        }
+        if (lacking == null) {
+            throw new StreamCalls.ImpossibleException(AppendOutcome.Obstacle.UNAVAILABLE,
+                    "no learner answers about streams and consumers (" + silent + ")");
+        }
+        return lacking;
+    }
+}

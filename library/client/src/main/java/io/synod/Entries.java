@@ -1,0 +1,63 @@
+package io.synod;
+
+import io.synod.internal.read.LogFeed;
+import io.synod.protocol.LogId;
+import io.synod.protocol.entry.ObjectLayout;
+import io.synod.protocol.stream.LabeledValue;
+import io.synod.protocol.stream.Labels;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayDeque;
+
+/** Collects the values that a read gives, without the commands of replicated objects. One thread uses it. */
+final class Entries implements LogFeed.Consumer {
+
+    private final ArrayDeque<StreamEntry<byte[]>> all = new ArrayDeque<>();
+    private LogId log = LogId.UNKNOWN;
+    private String logText = log.toString();
+    private Instant time = Instant.EPOCH;
+    private Labels labels = Labels.NONE;
+
+    ArrayDeque<StreamEntry<byte[]>> all() {
+        return all;
+    }
+
+    @Override
+    public void log(LogId of) {
+        if (!of.equals(log)) {
+            log = of;
+            logText = of.toString();
+        }
+    }
+
+    @Override
+    public void time(long millis) {
+        time = Instant.ofEpochMilli(millis);
+    }
+
+    @Override
+    public void labeled(long instance, int index, LabeledValue value) {
+        labels = value.labels();
+        add(instance, index, value.value().toByteArray());
+        labels = Labels.NONE;
+    }
+
+    @Override
+    public void value(long instance, int index, ByteBuffer value) {
+        if (!ObjectLayout.isOfObject(value)) {
+            byte[] bytes = new byte[value.remaining()];
+            value.get(bytes);
+            add(instance, index, bytes);
+        }
+    }
+
+    private void add(long instance, int index, byte[] bytes) {
+        all.addLast(new StreamEntry<>(new Position(logText, instance, index), time, labels.streams(), labels.headers(),
+                bytes));
+    }
+
+    @Override
+    public void complete(long next) {
+        // Whoever reads asks its feed or its pages how far they are.
+    }
+}

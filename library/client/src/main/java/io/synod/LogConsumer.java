@@ -1,0 +1,183 @@
+package io.synod;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A reader whose position the log keeps under a name, so that any process can go on where another left off. A new consumer begins at the
+ * earliest value that is retained. Of two that run under one name, one soon gets a {@link ConflictException}. {@link Log#consumer} makes
+ * it. One thread runs it; {@link #close} may be called by any.
+ */
+public final class LogConsumer<T> implements AutoCloseable {
+
+    private static final Duration WAIT = Duration.ofMillis(200);
+    private static final long MOVE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Each move is an instance itself, so a consumer that has found nothing moves only past this many. */
+    private static final long IDLE_INSTANCES = 64;
+
+    private final Log<T> log;
+    private final String name;
+    private final List<String> streams;
+    private volatile @Nullable LogReader<T> reader;
+    private volatile boolean closed;
+    private @Nullable Position stored;
+
+    LogConsumer(Log<T> log, String name, List<String> streams) {
+        this.log = log;
+        this.name = name;
+        this.streams = streams;
+    }
+
+    /** Returns the same consumer for some streams only, as {@link Log#stream} names them. */
+    public LogConsumer<T> streams(String... names) {
+        return new LogConsumer<>(log, name, Log.checkedNames(names));
+    }
+
+    /**
+     * Returns where the consumer reads on, after every move that was made before; null if it does not exist.
+     *
+     * @throws SynodException if no learner answers
+     */
+    public @Nullable Position position() {
+        return log.positionOf(name);
+    }
+
+    /**
+     * Gives a handler each value, until this consumer is closed or the thread is interrupted. The position is stored each second, and at
+     * the end. So after a crash the last second's values come again. What the handler throws ends the call, and its value comes again.
+     *
+     * @throws ConflictException if another has moved the consumer
+     * @throws LogGoneException if retention has passed it
+     */
+    public void forEach(Consumer<? super StreamEntry<T>> handler) {
+        process(entry -> {
+            handler.accept(entry);
+            return null;
+        });
+    }
+
+    /**
+     * As {@link #forEach}, for a step whose outcome is an append. That append also moves the consumer past the value, so it happens
+     * exactly once. If a condition of the step's own fails, the step is called again with the same value.
+     *
+     * @param step returns null if the value leads to nothing
+     */
+    public void process(Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> step) {
+        stored = position();
+        Position begin = stored;
+        LogStream<T> selected = log.stream(streams.toArray(String[]::new));
+        try (LogReader<T> open = begin == null ? selected.followAll() : selected.follow(begin)) {
+            reader = open;
+            run(open, step);
+        }
+    }
+
+    private void run(LogReader<T> open,
+            Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> step) {
+        Position handled = null;
+        long movedNanos = System.nanoTime();
+        try {
+            while (!closed) {
+                StreamEntry<T> entry = open.pollEntry(WAIT);
+                if (entry != null) {
+                    handled = handle(entry, step) ? null : entry.position().next();
+                }
+                if (System.nanoTime() - movedNanos > MOVE_NANOS) {
+                    movedNanos = System.nanoTime();
+                    store(handled != null, open.position());
+                    handled = null;
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return;
+        } catch (RuntimeException e) {
+            storeDespite(e, handled);
+            throw e;
+        }
+        store(handled != null, handled);
+    }
+
+    /** Returns whether the step made an append, which has moved the consumer. */
+    private boolean handle(StreamEntry<T> entry,
+            Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> step) {
+        for (Append<? extends T> append = step.apply(entry); append != null; append = step.apply(entry)) {
+            if (move(append, entry.position().next())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void store(boolean hasHandled, @Nullable Position reached) {
+        Position before = stored;
+        if (reached != null
+                && (hasHandled || before == null || reached.instance() - before.instance() > IDLE_INSTANCES)) {
+            var unused = move(Append.empty(), reached);
+        }
+    }
+
+    private void storeDespite(RuntimeException failure, @Nullable Position handled) {
+        try {
+            store(!(failure instanceof SynodException), failure instanceof SynodException ? null : handled);
+        } catch (SynodException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
+    /** Returns false if a condition of the append itself has failed. The move makes the append safe to repeat. */
+    private boolean move(Append<? extends T> append, Position to) {
+        boolean mayBeDone = false;
+        while (true) {
+            try {
+                log.append(append.moving(name, stored, to)).join();
+                stored = to;
+                return true;
+            } catch (CompletionException e) {
+                if (e.getCause() instanceof ConflictException conflict) {
+                    return judge(conflict, to, mayBeDone);
+                }
+                mayBeDone |= e.getCause() instanceof UnknownOutcomeException;
+                boolean isPassing = e.getCause() instanceof UnknownOutcomeException
+                        || e.getCause() instanceof RefusedException refused
+                                && refused.reason() == RefusedException.Reason.UNAVAILABLE;
+                if (!isPassing || closed || Thread.currentThread().isInterrupted()) {
+                    throw e.getCause() instanceof SynodException known ? known : e;
+                }
+                LockSupport.parkNanos(WAIT.toNanos());
+            }
+        }
+    }
+
+    private boolean judge(ConflictException failure, Position to, boolean mayBeDone) {
+        for (ConflictException.Conflict conflict : failure.conflicts()) {
+            if (conflict.kind() == ConflictException.Kind.CONSUMER && conflict.name().equals(name)) {
+                Position actual = conflict.actual();
+                if (!mayBeDone || actual == null || actual.instance() != to.instance()
+                        || actual.index() != to.index()) {
+                    throw failure;
+                }
+                stored = to;
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Ends {@link #forEach} and {@link #process} after the value at hand. */
+    @Override
+    public void close() {
+        closed = true;
+        LogReader<T> open = reader;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

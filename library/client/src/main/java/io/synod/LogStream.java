@@ -1,0 +1,99 @@
+package io.synod;
+
+import io.synod.internal.Failure;
+import io.synod.internal.read.Learners;
+import io.synod.internal.read.LogPages;
+import io.synod.protocol.LogId;
+import java.time.Instant;
+import java.util.List;
+
+/** The values of the log that belong to some streams. {@link Log#stream} makes it, and nothing is created in the log. Thread-safe. */
+public final class LogStream<T> {
+
+    private final Log<T> log;
+    private final List<String> names;
+    private final LogPages pages;
+    private final Codec<T> codec;
+
+    LogStream(Log<T> log, List<String> names, Learners learners, Codec<T> codec) {
+        this.log = log;
+        this.names = names;
+        this.pages = new LogPages(learners, names);
+        this.codec = codec;
+    }
+
+    /**
+     * Reads all values that are retained, with everything that was appended anywhere before this call.
+     *
+     * @throws SynodException if no learner answers, or the thread is interrupted
+     */
+    public History<T> read() {
+        return read(LogId.UNKNOWN, "earliest");
+    }
+
+    /**
+     * As {@link #read()}, from a position on, such as the {@link History#next} of an earlier read.
+     *
+     * @throws LogGoneException if that position is not retained
+     */
+    public History<T> read(Position from) {
+        return read(from.logId(), from.instance() + ":" + from.index());
+    }
+
+    private History<T> read(LogId of, String from) {
+        Entries entries = new Entries();
+        LogPages.End end = ask(() -> pages.read(of, from, entries));
+        return new History<>(names, entries.all().stream().map(this::decoded).toList(),
+                Position.of(end.log(), end.next().instance(), end.next().index()), end.isComplete());
+    }
+
+    /**
+     * Reads the newest values, the newest first. The rest of an append may exceed the count.
+     *
+     * @param count 1 or more
+     * @throws SynodException if no learner answers, or the thread is interrupted
+     */
+    public List<StreamEntry<T>> readLast(int count) {
+        if (count < 1) {
+            throw new IllegalArgumentException("count is " + count + "; must be 1 or more");
+        }
+        Entries entries = new Entries();
+        var unused = ask(() -> pages.readBackwards(count, entries));
+        return entries.all().stream().map(this::decoded).toList();
+    }
+
+    private StreamEntry<T> decoded(StreamEntry<byte[]> entry) {
+        return entry.with(codec.decode(entry.value()));
+    }
+
+    private interface Read {
+        LogPages.End run() throws InterruptedException;
+    }
+
+    private LogPages.End ask(Read read) {
+        log.submitAll();
+        try {
+            return read.run();
+        } catch (Failure e) {
+            throw SynodException.of(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SynodException("interrupted while reading", e);
+        }
+    }
+
+    /** Returns a reader that begins at the earliest value that is retained, and waits for more at the end. */
+    public LogReader<T> followAll() {
+        return log.reader(LogId.UNKNOWN, "earliest", names);
+    }
+
+    /** Returns a reader that begins at a position, and waits for more at the end. */
+    public LogReader<T> follow(Position from) {
+        return log.reader(from.logId(), from.instance() + ":" + from.index(), names);
+    }
+
+    /** Returns a reader that begins at the first retained value whose time is not before a time, and waits for more at the end. */
+    public LogReader<T> follow(Instant since) {
+        return log.reader(LogId.UNKNOWN, since.toString(), names);
+    }
+}

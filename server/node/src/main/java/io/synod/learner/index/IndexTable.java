@@ -1,0 +1,262 @@
+package io.synod.learner.index;
+
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.StreamFilter;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.Cache;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+
+/**
+ * The files of a stream index. Nothing is synced: after a crash the table is at an earlier instance, and goes on from there. One thread
+ * writes, and any may read until it is closed.
+ *
+ * <table>
+ * <caption>Records</caption>
+ * <tr><th>key</th><th>value</th></tr>
+ * <tr><td>{@code p}</td><td>the progress</td></tr>
+ * <tr><td>{@code s}, the first instance of a segment</td><td>nothing</td></tr>
+ * <tr><td>{@code e}, the first instance of its segment, a stream's name, 0, an instance</td><td>nothing: the stream has a value there</td></tr>
+ * <tr><td>{@code t}, an instance</td><td>how many values and bytes the indexed log has before it</td></tr>
+ * </table>
+ *
+ * Entries are grouped in segments, so that retention drops a range of keys.
+ */
+final class IndexTable implements AutoCloseable {
+
+    private static final byte[] PROGRESS = {'p'};
+    private static final byte SEGMENT = 's';
+    private static final byte ENTRY = 'e';
+    private static final byte TOTALS = 't';
+    private static final byte[] NOTHING = {};
+    private static final int HEAD_BYTES = 1 + Long.BYTES;
+    private static final long MEMTABLE_BYTES = 16L << 20;
+    private static final long CACHE_BYTES = 8L << 20;
+
+    /** The search for a prefix looks at so many entries of a segment at most. A prefix that has more is found sooner in the log itself. */
+    private static final int PREFIX_ENTRIES_MAX = 20_000;
+
+    /** How much the log has before an instance, counted from where the index began. */
+    record Totals(long instance, long values, long bytes) {}
+
+    /**
+     * How far the table is.
+     *
+     * @param first the first instance that is indexed
+     * @param end the totals before the first instance that is not
+     * @param entries how many entries the newest segment has
+     */
+    record Progress(LogId log, long first, Totals end, long entries) {}
+
+    private final Cache cache = new LRUCache(CACHE_BYTES);
+    private final Options options;
+    private final WriteOptions writing = new WriteOptions().setDisableWAL(true);
+    private final WriteBatch batch = new WriteBatch();
+    private final RocksDB db;
+    private final NavigableSet<Long> segments = new ConcurrentSkipListSet<>();
+
+    IndexTable(Path directory) throws RocksDBException {
+        // The blocks of the files' indexes live in the cache too, so memory does not grow with the number of streams.
+        options = new Options().setCreateIfMissing(true).setWriteBufferSize(MEMTABLE_BYTES).setMaxOpenFiles(128)
+                .setKeepLogFileNum(1)
+                .setInfoLogLevel(InfoLogLevel.ERROR_LEVEL).setStatsDumpPeriodSec(0)
+                .setTargetFileSizeBase(MEMTABLE_BYTES / 2)
+                .setTableFormatConfig(
+                        new BlockBasedTableConfig().setBlockCache(cache).setCacheIndexAndFilterBlocks(true));
+        try {
+            db = RocksDB.open(options, directory.toString());
+        } catch (RocksDBException e) {
+            release();
+            throw e;
+        }
+        try (RocksIterator iterator = db.newIterator()) {
+            for (iterator.seek(key(SEGMENT, 0)); isAt(iterator, SEGMENT); iterator.next()) {
+                segments.add(ByteBuffer.wrap(iterator.key()).getLong(1));
+            }
+        }
+    }
+
+    private static byte[] key(byte kind, long instance) {
+        return ByteBuffer.allocate(HEAD_BYTES).put(kind).putLong(instance).array();
+    }
+
+    private static boolean isAt(RocksIterator iterator, byte kind) {
+        return iterator.isValid() && iterator.key()[0] == kind;
+    }
+
+    private static ByteBuffer start(long segment, Bytes name, int more) {
+        ByteBuffer key = ByteBuffer.allocate(HEAD_BYTES + name.length() + more).put(ENTRY).putLong(segment);
+        name.writeTo(key);
+        return key;
+    }
+
+    private static byte[] entry(long segment, Bytes name, long instance) {
+        return start(segment, name, 1 + Long.BYTES).put((byte) 0).putLong(instance).array();
+    }
+
+    /** Returns how far the table is; null if it is empty. */
+    @Nullable
+    Progress progress() throws RocksDBException {
+        byte[] stored = db.get(PROGRESS);
+        if (stored == null) {
+            return null;
+        }
+        ByteBuffer in = ByteBuffer.wrap(stored);
+        return new Progress(new LogId(in.getLong()), in.getLong(), new Totals(in.getLong(), in.getLong(), in.getLong()),
+                in.getLong());
+    }
+
+    int segmentCount() {
+        return segments.size();
+    }
+
+    /** Has the entries from an instance on go to a new segment. */
+    void beginSegment(long instance) throws RocksDBException {
+        batch.put(key(SEGMENT, instance), NOTHING);
+        segments.add(instance);
+    }
+
+    void add(Bytes stream, long instance) throws RocksDBException {
+        batch.put(entry(segments.last(), stream, instance), NOTHING);
+    }
+
+    void add(Totals totals) throws RocksDBException {
+        batch.put(key(TOTALS, totals.instance),
+                ByteBuffer.allocate(2 * Long.BYTES).putLong(totals.values).putLong(totals.bytes).array());
+    }
+
+    /** Writes what was added. */
+    void commit(Progress progress) throws RocksDBException {
+        batch.put(PROGRESS,
+                ByteBuffer.allocate(6 * Long.BYTES).putLong(progress.log.value()).putLong(progress.first)
+                        .putLong(progress.end.instance)
+                        .putLong(progress.end.values).putLong(progress.end.bytes).putLong(progress.entries).array());
+        db.write(writing, batch);
+        batch.clear();
+    }
+
+    /** Drops the segments that have only instances before this one. */
+    void dropBefore(long instance) throws RocksDBException {
+        Long kept = segments.floor(instance);
+        if (kept == null || kept.equals(segments.first())) {
+            return;
+        }
+        segments.headSet(kept).clear();
+        for (byte kind : new byte[] {SEGMENT, TOTALS, ENTRY}) {
+            db.deleteRange(writing, key(kind, 0), key(kind, kept));
+        }
+        db.deleteFilesInRanges(db.getDefaultColumnFamily(), List.of(key(ENTRY, 0), key(ENTRY, kept)), false);
+    }
+
+    /** Returns the first instance from one on that may have a value of a pattern; the greatest number if none that is indexed has. */
+    long firstFrom(StreamFilter.Pattern pattern, long instance) throws RocksDBException {
+        try (RocksIterator iterator = db.newIterator()) {
+            for (long segment : segments.tailSet(Objects.requireNonNullElse(segments.floor(instance), instance))) {
+                long found = search(iterator, segment, pattern, Math.max(instance, segment), true);
+                if (found != 0) {
+                    return found;
+                }
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    /** Returns the last instance up to one that may have a value of a pattern; 0 if none that is indexed has. */
+    long lastUpTo(StreamFilter.Pattern pattern, long instance) throws RocksDBException {
+        try (RocksIterator iterator = db.newIterator()) {
+            long end = instance;
+            for (long segment : segments.headSet(instance, true).descendingSet()) {
+                long found = search(iterator, segment, pattern, end, false);
+                if (found != 0) {
+                    return found;
+                }
+                end = segment - 1;
+            }
+        }
+        return 0;
+    }
+
+    /** Returns the nearest instance of a segment that may match, from one on in a direction; 0 if there is none. */
+    private static long search(RocksIterator iterator, long segment, StreamFilter.Pattern pattern, long instance,
+            boolean forwards) throws RocksDBException {
+        byte[] start = start(segment, pattern.name(), pattern.isPrefix() ? 0 : 1).array();
+        if (pattern.isPrefix()) {
+            return searchAll(iterator, start, instance, forwards);
+        }
+        if (forwards) {
+            iterator.seek(entry(segment, pattern.name(), instance));
+        } else {
+            iterator.seekForPrev(entry(segment, pattern.name(), instance));
+        }
+        return instanceAt(iterator, start);
+    }
+
+    private static long searchAll(RocksIterator iterator, byte[] start, long instance, boolean forwards)
+            throws RocksDBException {
+        long nearest = 0;
+        iterator.seek(start);
+        for (int left = PREFIX_ENTRIES_MAX; left > 0; left--, iterator.next()) {
+            long found = instanceAt(iterator, start);
+            if (found == 0) {
+                return nearest;
+            }
+            if (forwards ? found >= instance && (nearest == 0 || found < nearest)
+                    : found <= instance && found > nearest) {
+                nearest = found;
+            }
+        }
+        return instance;
+    }
+
+    /** Returns the instance of the entry at which an iterator is; 0 unless that entry's key begins so. */
+    private static long instanceAt(RocksIterator iterator, byte[] start) throws RocksDBException {
+        if (!iterator.isValid()) {
+            iterator.status();
+            return 0;
+        }
+        byte[] key = iterator.key();
+        return key.length > start.length && Arrays.equals(key, 0, start.length, start, 0, start.length)
+                ? ByteBuffer.wrap(key).getLong(key.length - Long.BYTES) : 0;
+    }
+
+    /** Returns the totals before the first instance from one on that has any; null if there are none. */
+    @Nullable
+    Totals totalsFrom(long instance) {
+        try (RocksIterator iterator = db.newIterator()) {
+            iterator.seek(key(TOTALS, instance));
+            if (!isAt(iterator, TOTALS)) {
+                return null;
+            }
+            ByteBuffer in = ByteBuffer.wrap(iterator.value());
+            return new Totals(ByteBuffer.wrap(iterator.key()).getLong(1), in.getLong(), in.getLong());
+        }
+    }
+
+    @Override
+    public void close() {
+        db.close();
+        release();
+    }
+
+    private void release() {
+        batch.close();
+        writing.close();
+        options.close();
+        cache.close();
+    }
+}

@@ -1,0 +1,333 @@
+package io.synod.learner.index;
+
+import io.synod.learner.Delivered;
+import io.synod.learner.Run;
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.LogPosition;
+import io.synod.learner.log.PositionGoneException;
+import io.synod.learner.log.Selection;
+import io.synod.logging.Logger;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.LabeledValue;
+import io.synod.protocol.stream.StreamFilter;
+import io.synod.storage.StoreFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Finds the instances that have values of a stream. A thread of its own follows the delivered log, from the first use of streams at
+ * this learner on, so a log without streams pays nothing. The index only spares readers instances: what it does not cover they search in
+ * the log, and an index that fails is made again. Thread-safe.
+ */
+public final class StreamIndex implements AutoCloseable {
+
+    /** The name of the index's directory in a learner's data directory. */
+    public static final String DIRECTORY = "stream-index";
+
+    private static final Logger logger = Logger.of(StreamIndex.class);
+
+    private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int STEP_INSTANCES = 128;
+    private static final long STEP_BYTES = 512 << 10;
+
+    /** A segment has about so many entries, times the number of segments. So a long log has few of them. */
+    private static final long SEGMENT_ENTRIES = 500_000;
+
+    private static final long SEGMENT_INSTANCES = 1_000_000;
+
+    /** A reader of a prefix asks the index only after so many instances without a value for it, and again after as many. */
+    private static final int PREFIX_PATIENCE = 64;
+
+    /** What lies between a position and the log's end. */
+    public record Distance(long values, long bytes) {}
+
+    private final DeliveredLog log;
+    private final @Nullable Path directory;
+    private final Thread thread = Thread.ofPlatform().name("paxos-stream-index").daemon().unstarted(this::run);
+    private final AtomicBoolean started = new AtomicBoolean();
+
+    /** Readers of the table hold the read lock, and whoever closes it holds the write lock. */
+    private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+
+    private volatile @Nullable IndexTable table;
+    private volatile IndexTable.@Nullable Progress progress;
+    private volatile boolean closed;
+    private volatile boolean isDamaged;
+    private long segmentStart;
+    private IndexTable.Totals marked = new IndexTable.Totals(0, 0, 0);
+
+    /** @param directory null for a learner without a disk, whose readers search its memory */
+    public StreamIndex(DeliveredLog log, @Nullable Path directory) {
+        this.log = log;
+        this.directory = directory;
+    }
+
+    /** Goes on with an index that an earlier process has begun. */
+    public void resume() {
+        if (directory != null && Files.exists(directory)) {
+            start();
+        }
+    }
+
+    /** Has the log indexed from now on. */
+    public void start() {
+        if (directory != null && !closed && !started.getAndSet(true)) {
+            thread.start();
+        }
+    }
+
+    private void run() {
+        Path place = Objects.requireNonNull(directory);
+        while (!closed) {
+            try {
+                follow(place);
+            } catch (RocksDBException | IOException | RuntimeException e) {
+                logger.warn(
+                        "The index of streams in {} has failed, and is made again in a minute. Until then readers search the log: {}",
+                        place, e.toString());
+                isDamaged = true;
+                closeTable();
+                LockSupport.parkNanos(this, RETRY_NANOS);
+            }
+        }
+        closeTable();
+    }
+
+    /** Returns when the index is closed, or must be made again. */
+    private void follow(Path place) throws RocksDBException, IOException {
+        if (isDamaged) {
+            StoreFiles.deleteTree(place);
+            isDamaged = false;
+        }
+        IndexTable opened = new IndexTable(place);
+        table = opened;
+        IndexTable.Progress stored = opened.progress();
+        segmentStart = stored == null ? 0 : stored.end().instance();
+        while (!closed && !isDamaged) {
+            LogId present = log.logId();
+            if (stored == null && present.isKnown() && log.last() > 0) {
+                stored = new IndexTable.Progress(present, log.first(), new IndexTable.Totals(log.first(), 0, 0), 0);
+            }
+            if (stored != null && present.isKnown()
+                    && (!stored.log().equals(present) || stored.end().instance() < log.first())) {
+                // Another log may have other values in the same instances, and a gap would make the totals wrong.
+                isDamaged = true;
+            } else if (stored != null && present.isKnown() && stored.end().instance() <= log.last()) {
+                stored = step(opened, stored);
+            }
+            progress = isDamaged ? null : stored;
+            if (stored == null || !present.isKnown() || stored.end().instance() > log.last()) {
+                LockSupport.parkNanos(this, REST_NANOS);
+            }
+        }
+        closeTable();
+    }
+
+    private IndexTable.Progress step(IndexTable opened, IndexTable.Progress from) throws RocksDBException {
+        long instance = from.end().instance();
+        long entries = from.entries();
+        if (opened.segmentCount() == 0 || entries >= SEGMENT_ENTRIES * opened.segmentCount()
+                || instance - segmentStart >= SEGMENT_INSTANCES * opened.segmentCount()) {
+            opened.beginSegment(instance);
+            segmentStart = instance;
+            entries = 0;
+        }
+        long values = from.end().values();
+        long bytes = from.end().bytes();
+        for (long last = Math.min(log.last(), instance + STEP_INSTANCES); instance <= last
+                && bytes - from.end().bytes() < STEP_BYTES; instance++) {
+            Delivered delivered = readOrNull(instance);
+            if (delivered == null) {
+                break;
+            }
+            entries += add(delivered, opened);
+            values += delivered.values();
+            bytes += delivered.batch().length();
+        }
+        IndexTable.Totals end = new IndexTable.Totals(instance, values, bytes);
+        if (instance - marked.instance() >= STEP_INSTANCES || bytes - marked.bytes() >= STEP_BYTES) {
+            opened.add(end);
+            marked = end;
+        }
+        IndexTable.Progress next = new IndexTable.Progress(from.log(), from.first(), end, entries);
+        opened.commit(next);
+        opened.dropBefore(log.first());
+        return next;
+    }
+
+    private @Nullable Delivered readOrNull(long instance) {
+        try {
+            return log.get(instance);
+        } catch (PositionGoneException e) {
+            return null;
+        }
+    }
+
+    private static int add(Delivered delivered, IndexTable opened) throws RocksDBException {
+        Set<Bytes> streams = new HashSet<>();
+        for (Run run : delivered.runs()) {
+            for (Bytes value : run.values()) {
+                LabeledValue labeled = LabeledValue.of(value);
+                if (labeled != null) {
+                    streams.addAll(labeled.streams());
+                }
+            }
+        }
+        for (Bytes stream : streams) {
+            opened.add(stream, delivered.instance());
+        }
+        return streams.size();
+    }
+
+    private void closeTable() {
+        lock.writeLock().lock();
+        try {
+            IndexTable opened = table;
+            table = null;
+            progress = null;
+            if (opened != null) {
+                opened.close();
+            }
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    private interface Question<T> {
+        T ask(IndexTable opened, IndexTable.Progress indexed) throws RocksDBException;
+    }
+
+    /** Asks the table about an instance, if it covers that one. */
+    private <T> T ask(long instance, T otherwise, Question<T> question) {
+        lock.readLock().lock();
+        try {
+            IndexTable opened = table;
+            IndexTable.Progress indexed = progress;
+            boolean covers = indexed != null && indexed.log().equals(log.logId())
+                    && instance >= Math.max(indexed.first(), log.first()) && instance < indexed.end().instance();
+            return opened != null && indexed != null && covers ? question.ask(opened, indexed) : otherwise;
+        } catch (RocksDBException e) {
+            logger.warn("The index of streams cannot be read, and is made again: {}", e.toString());
+            isDamaged = true;
+            return otherwise;
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    /** Returns what selects the values of a filter for one reader. */
+    public Selection select(@Nullable StreamFilter filter) {
+        if (filter == null) {
+            return Selection.ALL;
+        }
+        start();
+        return new Selected(filter);
+    }
+
+    private final class Selected implements Selection {
+
+        private final StreamFilter filter;
+        private final int patience;
+        private int inVain;
+
+        Selected(StreamFilter filter) {
+            this.filter = filter;
+            this.patience = filter.patterns().stream().anyMatch(StreamFilter.Pattern::isPrefix) ? PREFIX_PATIENCE : 0;
+            this.inVain = patience;
+        }
+
+        @Override
+        public boolean matches(@Nullable LabeledValue value) {
+            boolean matches = filter.matches(value);
+            inVain = matches ? 0 : inVain;
+            return matches;
+        }
+
+        private boolean asks() {
+            boolean asks = inVain++ >= patience;
+            inVain = asks ? 0 : inVain;
+            return asks;
+        }
+
+        @Override
+        public long firstFrom(long instance) {
+            return !asks() ? instance : ask(instance, instance, (opened, indexed) -> {
+                long first = indexed.end().instance();
+                for (StreamFilter.Pattern pattern : filter.patterns()) {
+                    first = Math.min(first, opened.firstFrom(pattern, instance));
+                }
+                // Retention may have dropped segments meanwhile, which the reader must be told.
+                return instance < log.first() ? instance : first;
+            });
+        }
+
+        @Override
+        public long lastUpTo(long instance) {
+            return !asks() ? instance : ask(instance, instance, (opened, indexed) -> {
+                long last = indexed.first() - 1;
+                for (StreamFilter.Pattern pattern : filter.patterns()) {
+                    last = Math.max(last, opened.lastUpTo(pattern, instance));
+                }
+                return last;
+            });
+        }
+    }
+
+    /** Returns what lies at and after a position; null if that is not retained, or too much to count while the index is being made. */
+    public @Nullable Distance distanceToEnd(LogPosition from) {
+        start();
+        List<IndexTable.Totals> known = ask(from.instance(), List.of(), (opened, indexed) -> {
+            IndexTable.Totals next = opened.totalsFrom(from.instance() + 1);
+            return next == null || next.instance() > indexed.end().instance()
+                    || indexed.end().instance() > log.last() + 1 ? List.of() : List.of(next, indexed.end());
+        });
+        if (known.isEmpty()) {
+            return count(from, log.last() + 1);
+        }
+        Distance head = count(from, known.getFirst().instance());
+        Distance tail = count(LogPosition.atStartOf(known.getLast().instance()), log.last() + 1);
+        return head == null || tail == null ? null
+                : new Distance(head.values + known.getLast().values() - known.getFirst().values() + tail.values,
+                        head.bytes + known.getLast().bytes() - known.getFirst().bytes() + tail.bytes);
+    }
+
+    private @Nullable Distance count(LogPosition from, long end) {
+        long values = 0;
+        long bytes = 0;
+        for (long instance = from.instance(); instance < end; instance++) {
+            Delivered delivered = instance - from.instance() > 256L * STEP_INSTANCES || bytes > 64 * STEP_BYTES ? null
+                    : readOrNull(instance);
+            if (delivered == null) {
+                return null;
+            }
+            values += Math.max(0, delivered.values() - (instance == from.instance() ? from.index() : 0));
+            bytes += delivered.batch().length();
+        }
+        return new Distance(values, bytes);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        LockSupport.unpark(thread);
+        try {
+            // Another node may open the directory next.
+            thread.join(TimeUnit.SECONDS.toMillis(10));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.synod.node.client;
+
+import io.synod.node.learner.StreamChecks;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.AppendFindings;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.submission.AppendOutcome;
+import io.synod.submission.StreamCalls;
+import java.io.IOException;
+
+/** Asks a learner in this process about streams. */
+public record InProcessStreamCalls(StreamChecks checks) implements StreamCalls {
+
+    @Override
+    public int streamLevel() throws IOException, InterruptedException {
+        try {
+            return checks.level();
+        } catch (ProblemException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public AppendFindings check(LogId log, AtomicAppend append)
+            throws IOException, InterruptedException, ImpossibleException {
+        try {
+            return checks.check(log.toString(), append);
+        } catch (ProblemException e) {
+            if (e.type() == ProblemType.OTHER_LOG) {
+                throw new ImpossibleException(AppendOutcome.Obstacle.OTHER_LOG, String.valueOf(e.getMessage()));
+            }
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "the learner of this process";
+    }
+}

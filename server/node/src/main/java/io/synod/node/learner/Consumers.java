@@ -1,0 +1,92 @@
+package io.synod.node.learner;
+
+import io.synod.learner.ConsumerPosition;
+import io.synod.learner.Learner;
+import io.synod.learner.LogState;
+import io.synod.learner.index.StreamIndex;
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.LogPosition;
+import io.synod.learner.log.LogSearch;
+import io.synod.learner.storage.Retention;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import io.synod.protocol.stream.Place;
+import io.synod.runtime.EventLoop;
+import io.synod.runtime.LoopUnavailableException;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Says where the consumers of the log are, and how far each is behind. Thread-safe. */
+public final class Consumers {
+
+    /**
+     * A consumer as it is told.
+     *
+     * @param position where it reads on
+     * @param movedAt the log's time at its last move; null if the log had none
+     * @param valuesBehind how many values of all streams follow its position; null if that is not retained here, or not counted yet
+     * @param retained whether this learner still has its position
+     * @param retentionUsed how much of this learner's retention lies after its position, by the limit that is nearest. At 1 it is dropped
+     */
+    public record Described(String name, String position, @Nullable String movedAt, long instancesBehind,
+            @Nullable Long valuesBehind,
+            boolean retained, double retentionUsed) {}
+
+    /** All consumers, by their names. */
+    public record Listing(String logId, List<Described> consumers) {}
+
+    private final Learner learner;
+    private final EventLoop loop;
+    private final DeliveredLog log;
+    private final StreamIndex index;
+    private final Retention retention;
+
+    Consumers(Learner learner, EventLoop loop, DeliveredLog log, StreamIndex index, Retention retention) {
+        this.learner = learner;
+        this.loop = loop;
+        this.log = log;
+        this.index = index;
+        this.retention = retention;
+    }
+
+    /** Asks the log's state on the loop. */
+    <T> T ask(Function<LogState, T> question) throws InterruptedException {
+        try {
+            return loop.call((now, effects) -> question.apply(learner.logState())).get(5, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException | LoopUnavailableException e) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
+                    "the learner does not answer: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Lists the consumers as this learner has them. It reads up to half a megabyte of the log for each one that is behind.
+     *
+     * @throws ProblemException if the learner has stopped
+     */
+    public Listing list() throws InterruptedException {
+        return new Listing(log.logId().toString(), ask(LogState::consumers).stream().map(this::describe).toList());
+    }
+
+    private Described describe(ConsumerPosition consumer) {
+        Place place = consumer.position();
+        boolean retained = place.instance() >= log.first();
+        long instances = Math.max(0, log.last() + 1 - place.instance());
+        StreamIndex.Distance distance =
+                retained ? index.distanceToEnd(new LogPosition(place.instance(), place.index())) : null;
+        long millis = retained ? LogSearch.millisFrom(log, place.instance()) : 0;
+        double used = Math.max((double) instances / retention.instancesMax(),
+                distance == null ? 0 : (double) distance.bytes() / retention.bytesMax());
+        if (millis != 0 && millis != Long.MAX_VALUE) {
+            used = Math.max(used, (double) (System.currentTimeMillis() - millis) / retention.ageMillisMax());
+        }
+        return new Described(consumer.name(), place.toString(),
+                consumer.movedMillis() == 0 ? null : Instant.ofEpochMilli(consumer.movedMillis()).toString(),
+                instances, distance == null ? null : distance.values(), retained, retained ? Math.min(1, used) : 1);
+    }
+}

@@ -1,0 +1,125 @@
+package io.synod.node.learner;
+
+import io.synod.learner.ConsumerPosition;
+import io.synod.learner.LogState;
+import io.synod.learner.index.StreamIndex;
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.LogPosition;
+import io.synod.learner.log.PositionGoneException;
+import io.synod.learner.log.Selection;
+import io.synod.learner.storage.RecordDamagedException;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import io.synod.node.reading.ReadParameters;
+import io.synod.node.reading.ReadPosition;
+import io.synod.node.reading.ReadProblems;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.Levels;
+import io.synod.protocol.stream.AppendFindings;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Place;
+import io.synod.protocol.stream.StreamFilter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Answers what clients ask about streams ({@link StreamCalls}). A refused call throws {@link ProblemException}. Thread-safe. */
+public final class StreamChecks {
+
+    /** The largest question: all conditions and moves with the longest names. */
+    public static final int QUESTION_BYTES_MAX = 64 << 10;
+
+    /** After this time a search says how far it has come. */
+    private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final DeliveredLog log;
+    private final StreamIndex index;
+    private final Consumers consumers;
+    private final ReadPoints readPoints;
+
+    StreamChecks(DeliveredLog log, StreamIndex index, Consumers consumers, ReadPoints readPoints) {
+        this.log = log;
+        this.index = index;
+        this.consumers = consumers;
+        this.readPoints = readPoints;
+    }
+
+    /** Returns the protocol level at which the log is read. Whoever asks is about to use streams, so the index begins. */
+    public int level() throws InterruptedException {
+        index.start();
+        int level = consumers.ask(LogState::level);
+        if (level >= Levels.LINKS) {
+            return level;
+        }
+        // This learner may not have delivered the log's beginning or its upgrade yet.
+        awaitPresent();
+        if (log.last() == 0) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the log has not begun yet");
+        }
+        return consumers.ask(LogState::level);
+    }
+
+    /** Waits until this learner has all that was delivered anywhere before. */
+    public void awaitPresent() throws InterruptedException {
+        var unused = ReadPosition.await(readPoints, Map.of());
+    }
+
+    /**
+     * As {@link #check(String, AtomicAppend)}, in bytes.
+     *
+     * @param query may name the log
+     */
+    public byte[] check(Map<String, String[]> query, InputStream body) throws IOException, InterruptedException {
+        AtomicAppend append = AtomicAppend.read(Bytes.wrap(body.readNBytes(QUESTION_BYTES_MAX)));
+        if (append == null) {
+            throw ProblemException.badRequest("the body is no append");
+        }
+        return check(new ReadParameters(query, "log").log(), append).toBytes();
+    }
+
+    /**
+     * Holds the conditions and moves of an append against the whole log.
+     *
+     * @param logId names the log that the append's positions are of; null for this one
+     */
+    public AppendFindings check(@Nullable String logId, AtomicAppend append) throws InterruptedException {
+        awaitPresent();
+        Stream.concat(append.conditions().stream().map(AtomicAppend.Condition::since),
+                append.moves().stream().map(AtomicAppend.Move::to))
+                .filter(place -> !place.isNowhere()).forEach(place -> ReadProblems.requireSameLog(log, logId,
+                        new LogPosition(place.instance(), place.index())));
+        long endNanos = System.nanoTime() + SEARCH_NANOS;
+        List<ConsumerPosition> all = append.moves().isEmpty() ? List.of() : consumers.ask(LogState::consumers);
+        return new AppendFindings(log.logId(),
+                append.conditions().stream().map(condition -> search(condition, endNanos)).toList(),
+                append.moves().stream().map(move -> all.stream().filter(one -> one.name().equals(move.consumer()))
+                        .map(ConsumerPosition::position).findAny().orElse(Place.NOWHERE)).toList(),
+                all.size());
+    }
+
+    private AppendFindings.Finding search(AtomicAppend.Condition condition, long endNanos) {
+        Selection selection = index
+                .select(new StreamFilter(List.of(new StreamFilter.Pattern(Bytes.ofUtf8(condition.stream()), false))));
+        List<Place> found = new ArrayList<>();
+        LogPosition next = new LogPosition(Math.max(1, condition.since().instance()), condition.since().index());
+        long last = log.last();
+        try {
+            do {
+                next = log.read(next, 1, Long.MAX_VALUE, selection,
+                        (instance, at, session, number, value) -> found.add(new Place(instance, at)));
+            } while (found.isEmpty() && next.instance() <= last && System.nanoTime() - endNanos < 0);
+        } catch (PositionGoneException e) {
+            return new AppendFindings.Finding(AppendFindings.Kind.GONE, new Place(log.first(), 0));
+        } catch (RecordDamagedException e) {
+            throw ReadProblems.damaged(e);
+        }
+        return found.isEmpty()
+                ? new AppendFindings.Finding(AppendFindings.Kind.UNCHANGED, new Place(next.instance(), next.index()))
+                : new AppendFindings.Finding(AppendFindings.Kind.CHANGED, found.getFirst());
+    }
+}

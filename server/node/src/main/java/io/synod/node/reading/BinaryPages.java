@@ -1,0 +1,80 @@
+package io.synod.node.reading;
+
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.LogPosition;
+import io.synod.learner.log.LogSearch;
+import io.synod.learner.log.PositionGoneException;
+import io.synod.learner.storage.RecordDamagedException;
+import io.synod.node.learner.StreamChecks;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.SessionId;
+import io.synod.protocol.stream.LabeledValue;
+import io.synod.protocol.stream.Place;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Pages of the log for the library. A page has the position at which the next page continues (12 bytes), the first retained instance (8),
+ * the last instance that was delivered when the read began (8), the log (8), and the values as one frame of {@code synod.binary.v2}, if
+ * there are any. A first page sees everything that was delivered anywhere before it. Thread-safe.
+ */
+public final class BinaryPages {
+
+    private static final int LIMIT_MAX = 100_000;
+    private static final long BYTES_MAX = 1 << 20;
+    private static final int HEAD_BYTES = Place.BYTES + 3 * Long.BYTES;
+
+    private final DeliveredLog log;
+    private final StreamChecks checks;
+
+    public BinaryPages(DeliveredLog log, StreamChecks checks) {
+        this.log = log;
+        this.checks = checks;
+    }
+
+    /** @throws ProblemException if the query is wrong, or the page is not here */
+    public byte[] page(Map<String, String[]> query) throws InterruptedException {
+        ReadParameters given = new ReadParameters(query, "from", "limit", "stream", "order", "log");
+        checks.awaitPresent();
+        boolean backwards = given.isNewestFirst();
+        ReadParameters.Start start = given.start(log, backwards ? "latest" : "earliest");
+        ReadProblems.requireSameLog(log, given.log(), start.position());
+        int limit = (int) given.number("limit", LIMIT_MAX, 1, LIMIT_MAX);
+        long last = log.last();
+        Gatherer values = new Gatherer();
+        try {
+            LogPosition next = backwards
+                    ? LogSearch.readBackwards(log, start.position(), limit, BYTES_MAX, start.selection(), values)
+                    : start.read(log, limit, BYTES_MAX, values);
+            ByteBuffer frame = Objects.requireNonNullElse(values.batch.take(), ByteBuffer.allocate(0));
+            return ByteBuffer.allocate(HEAD_BYTES + frame.remaining()).putLong(next.instance()).putInt(next.index())
+                    .putLong(log.first()).putLong(last)
+                    .putLong(log.logId().value()).put(frame).array();
+        } catch (PositionGoneException e) {
+            throw ReadProblems.gone(e);
+        } catch (RecordDamagedException e) {
+            throw ReadProblems.damaged(e);
+        }
+    }
+
+    private final class Gatherer implements DeliveredLog.ValueConsumer {
+
+        final BinaryBatch batch = new BinaryBatch(true);
+
+        @Override
+        public void time(long millis) {
+            batch.time(millis);
+        }
+
+        @Override
+        public void accept(long instance, int index, SessionId session, long number, Bytes value) {
+            var unused = batch.add(log.logId(), instance, index, session, number, value);
+        }
+
+        @Override
+        public void acceptLabeled(long instance, int index, SessionId session, long number, LabeledValue value) {
+            accept(instance, index, session, number, value.whole());
+        }
+    }
+}
