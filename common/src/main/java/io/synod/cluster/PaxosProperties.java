@@ -10,6 +10,7 @@ import static io.synod.cluster.Property.Topic.STORAGE;
 import io.synod.cluster.ValueType.Choice;
 import io.synod.cluster.ValueType.Count;
 import io.synod.cluster.ValueType.Flag;
+import io.synod.cluster.ValueType.Limit;
 import io.synod.cluster.ValueType.Size;
 import io.synod.cluster.ValueType.Text;
 import io.synod.cluster.ValueType.TextList;
@@ -170,14 +171,15 @@ public final class PaxosProperties {
             "paxos.learner.free-bytes-min", STORAGE, new Size(1 << 20, 1L << 50), "256MB",
             "With less free disk space the learner delivers nothing, until an eighth more is free.");
     public static final Property<Long> RETENTION_BYTES = declare(
-            "paxos.learner.retention.bytes", STORAGE, new Size(1 << 20, 1L << 50), "2GB",
+            "paxos.learner.retention.bytes", STORAGE, new Limit<>(new Size(1 << 20, 1L << 50), Long.MAX_VALUE), "2GB",
             "How much of the log the learner keeps, with snapshots. The newest snapshot and the log after it always"
                     + " stay.");
     public static final Property<Long> RETENTION_INSTANCES = declare(
-            "paxos.learner.retention.instances", STORAGE, new Count(1), "10000000",
+            "paxos.learner.retention.instances", STORAGE, new Limit<>(new Count(1), Long.MAX_VALUE), "10000000",
             "The same in instances. The log is cut at snapshots, about every 8,192 instances or 32 MB.");
     public static final Property<Duration> RETENTION_AGE = declare(
-            "paxos.learner.retention.age", STORAGE, new Time(false), "7d",
+            "paxos.learner.retention.age", STORAGE, new Limit<>(new Time(false), Duration.ofMillis(Long.MAX_VALUE)),
+            "7d",
             "The same by age, which is checked at each snapshot.");
     public static final Property<Integer> CHECKPOINTS_KEPT = declare(
             "paxos.learner.checkpoints-kept", STORAGE, new Whole(1, 1_000), "3",

@@ -144,6 +144,14 @@ public sealed interface ValueType<T> {
         }
     }
 
+    /** A limit of another kind, or the word {@code unlimited}, which stands for a value that is never reached. */
+    record Limit<T>(ValueType<T> limited, T unlimited) implements ValueType<T> {
+        @Override
+        public T parse(String name, String text) {
+            return text.strip().equalsIgnoreCase("unlimited") ? unlimited : limited.parse(name, text);
+        }
+    }
+
     /** YAML hands over {@code 1e6} as {@code 1000000.0}, so a number may have a fraction that is zero. */
     private static long whole(String name, String text) {
         String digits = text.replaceAll("\\s", "");

@@ -51,6 +51,7 @@ class ConfigurationPageTests {
             case ValueType.Choice<?> choice -> String.join(", ", choice.names());
             case ValueType.Whole whole ->
                     whole.equals(ValueType.Whole.ANY) ? "a number" : whole.min() + " to " + whole.max();
+            case ValueType.Limit<?> limit -> allowed(limit.limited()) + ", or unlimited";
             case ValueType.Count count -> "from " + count.min();
             case ValueType.Size size ->
                     size.max() == Long.MAX_VALUE ? "from " + size(size.min())
