@@ -69,6 +69,6 @@ public record Position(String log, long instance, int index) {
     }
 
     LogId logId() {
-        return new LogId(Long.parseUnsignedLong(log, 16));
+        return LogId.parse(log);
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.client.RefusalReason;
 import io.synod.client.ValueKey;
-import io.synod.http.ProblemJson;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Digest;
 import io.synod.protocol.LogId;

@@ -21,6 +21,7 @@ import io.synod.protocol.stream.Place;
 import io.synod.protocol.stream.StreamFilter;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,11 @@ public final class StreamChecks {
 
     /** After this time a search says how far it has come. */
     private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** A new cluster gets its first instance as soon as a proposer leads. */
+    private static final long BEGIN_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final Duration BEGIN_POLL = Duration.ofMillis(5);
 
     private final DeliveredLog log;
     private final StreamIndex index;
@@ -58,15 +64,18 @@ public final class StreamChecks {
         }
         // This learner may not have delivered the log's beginning or its upgrade yet.
         awaitPresent();
-        if (log.last() == 0) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the log has not begun yet");
-        }
         return consumers.ask(LogState::level);
     }
 
-    /** Waits until this learner has all that was delivered anywhere before. */
+    /** Waits until the log has begun, so that it has an id, and until this learner has all that was delivered anywhere before. */
     public void awaitPresent() throws InterruptedException {
         var unused = ReadPosition.await(readPoints, Map.of());
+        for (long end = System.nanoTime() + BEGIN_NANOS; log.last() == 0; Thread.sleep(BEGIN_POLL)) {
+            if (System.nanoTime() - end > 0) {
+                throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
+                        "the log has not begun yet: no proposer has led");
+            }
+        }
     }
 
     /**
