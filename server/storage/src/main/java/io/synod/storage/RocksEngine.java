@@ -1,10 +1,13 @@
 package io.synod.storage;
 
+import io.synod.protocol.RoleType;
+import io.synod.protocol.StorageId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -19,6 +22,7 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.NativeLibraryLoader;
+import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -29,9 +33,13 @@ import org.rocksdb.WriteOptions;
 /**
  * Wraps RocksDB for the stores of roles. The first column family holds the state records, among them the store's
  * identity and the mark of the last commit; a store adds other families as it needs them. A commit is one batch, synced
- * in the log of writes. Log files are reused, so that a sync need not wait for a file to grow. Reuse works only with
+ * in the log of writes. An acceptor's log files are reused, so that a sync need not wait for a file to grow. Reuse needs
  * point-in-time recovery, which cuts the log at the first unreadable record; {@link StoreDirectory#reached} tells a
  * torn log from a damaged log, and a file beside the engine's directory names the last synced commit.
+ *
+ * <p>A learner's log files are not reused, because a learner {@linkplain #addSorted adds sorted files}. Such a file takes a sequence
+ * number that the log of writes skips, and a recovery of reused files may take that gap for the end of the log
+ * (<a href="https://github.com/facebook/rocksdb/pull/12918">RocksDB's pull request 12918</a>).
  *
  * <p>One thread commits. Other threads may read {@link #db} meanwhile, and must finish before {@link #close}.
  */
@@ -88,7 +96,8 @@ public final class RocksEngine implements AutoCloseable {
                 : SyncedMark.open(directory.resolveSibling(SyncedMark.FILE), identity.tag());
         options = new DBOptions().setCreateIfMissing(create).setCreateMissingColumnFamilies(create)
                 .setErrorIfExists(create)
-                .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery).setRecycleLogFileNum(LOGS_RECYCLED)
+                .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
+                .setRecycleLogFileNum(identity.role() == RoleType.ACCEPTOR ? LOGS_RECYCLED : 0)
                 .setAtomicFlush(true).setBytesPerSync(BYTES_PER_SYNC)
                 // A commit that failed is never tried again (rule S2).
                 .setMaxBgErrorResumeCount(0)
@@ -162,6 +171,32 @@ public final class RocksEngine implements AutoCloseable {
         }
     }
 
+    /**
+     * Gives the copy of a store to another node. A failure may leave the copy unusable, so nobody may rely on it yet.
+     *
+     * @param store the directory with the store's identity and its engine
+     * @param id the id of the node
+     * @param storageId names the node's new store
+     */
+    public static void handOver(Path store, int id, StorageId storageId) throws IOException {
+        Path file = store.resolve(StoreDirectory.IDENTITY);
+        Path directory = store.resolve("engine");
+        StoreIdentity former = StoreIdentity.read(file);
+        StoreIdentity identity = new StoreIdentity(former.cluster(), former.role(), id, storageId, former.tag());
+        loadLibrary(directory.resolveSibling("native"));
+        try (Options usual = new Options();
+                RocksEngine engine = open(directory, former, Sizes.USUAL,
+                        RocksDB.listColumnFamilies(usual, directory.toString()).stream()
+                                .filter(name -> !Arrays.equals(name, RocksDB.DEFAULT_COLUMN_FAMILY))
+                                .toArray(byte[][]::new))) {
+            engine.db.put(engine.family(0), engine.synced, IDENTITY, record(identity));
+            engine.flush();
+        } catch (RocksDBException e) {
+            throw failed("cannot be handed over", e);
+        }
+        StoreFiles.write(file, identity.toLines());
+    }
+
     /** Closes the engine and throws if its identity record is missing, unreadable or another store's. */
     private void requireIdentity() throws IOException, RocksDBException {
         boolean own = false;
@@ -225,8 +260,13 @@ public final class RocksEngine implements AutoCloseable {
     /**
      * Makes many records durable outside a commit, all or none, and writes them only once ({@link SortedFiles}). A
      * commit that refers to the records must come afterwards.
+     *
+     * @throws IllegalStateException if the engine reuses its log files
      */
     public void addSorted(ColumnFamilyHandle family, SortedFiles.Records records) throws RocksDBException, IOException {
+        if (options.recycleLogFileNum() > 0) {
+            throw new IllegalStateException("an engine that reuses its log files must not add sorted files");
+        }
         sortedFiles.add(db, family, records);
     }
 

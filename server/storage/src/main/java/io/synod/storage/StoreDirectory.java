@@ -1,6 +1,7 @@
 package io.synod.storage;
 
 import io.synod.runtime.StoreUnusableException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -273,13 +274,16 @@ public final class StoreDirectory implements AutoCloseable {
         StoreFiles.write(failed(), List.of("a commit failed: " + cause));
     }
 
-    /** Returns the free bytes on the disk of a directory, which need not exist yet. */
+    /** Returns the free bytes on the disk of a directory, which need not exist yet. It works when no more files can be opened. */
     public static long freeBytes(Path path) throws IOException {
         Path existing = path.toAbsolutePath();
         while (!Files.exists(existing) && existing.getParent() != null) {
             existing = existing.getParent();
         }
-        return Files.getFileStore(existing).getUsableSpace();
+        // Files.getFileStore opens the table of mounts, and so fails in a process that has too many files open.
+        File file = existing.toFile();
+        long free = file.getUsableSpace();
+        return free > 0 || file.getTotalSpace() > 0 ? free : Files.getFileStore(existing).getUsableSpace();
     }
 
     /** Releases the directory's lock. */
