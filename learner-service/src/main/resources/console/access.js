@@ -13,11 +13,14 @@ export const token = () => sessionStorage.getItem(KEY) ?? '';
 /** Is told when another token is used. */
 export const onToken = (listener) => listeners.push(listener);
 
-/** As the browser's fetch, with the token; says in the page what is wrong with it. */
+/** Where the service's paths begin. A proxy may have put a prefix before them. */
+const root = new URL('..', import.meta.url);
+
+/** As the browser's fetch of a path of the service, with the token; says in the page what is wrong with it. */
 export async function call(path, options = {}) {
   const headers = new Headers(options.headers);
   if (token()) headers.set('Authorization', `Bearer ${token()}`);
-  const answer = await fetch(path, { ...options, headers });
+  const answer = await fetch(new URL(`.${path}`, root), { ...options, headers });
   if (answer.status === 401 || answer.status === 403 || answer.status === 429) {
     const problem = await answer.clone().json().catch(() => ({}));
     tell(String(problem.type ?? '').split(':').pop(), problem.detail);

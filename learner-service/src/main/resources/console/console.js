@@ -1,4 +1,4 @@
-import { call as ask, onToken } from './access.js';
+import { call as ask, onToken, token } from './access.js';
 import { Plots } from './plots.js';
 import { Stream } from './stream.js';
 
@@ -183,6 +183,17 @@ function explainTrim() {
     + 'many learners hold them as the trim quorum asks for. Applications can still read them here for as long as this learner '
     + 'retains them; a learner that is started on an empty directory could not fetch them from acceptors any more.';
 }
+
+// A link cannot send the token, so the page fetches the state and shows it.
+$('state-open').addEventListener('click', async (event) => {
+  if (!token()) return;
+  event.preventDefault();
+  $('menu').hidePopover();
+  $('state-text').textContent = 'Asking…';
+  $('state').showModal();
+  $('state-text').textContent = await ask('/actuator/paxos').then((answer) => answer.json())
+    .then((state) => JSON.stringify(state, null, 2), (failure) => `The service does not answer: ${failure.message}`);
+});
 
 $('trim-open').addEventListener('click', () => {
   $('menu').hidePopover();

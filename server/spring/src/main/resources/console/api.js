@@ -1,6 +1,7 @@
 // Shows openapi.json: every call with its parameters, answers and examples.
 
-const here = location.origin;
+// A proxy may have put a prefix before the service's paths.
+const here = new URL('..', import.meta.url).href.replace(/\/$/, '');
 const make = (tag, text, ...children) => {
   const element = document.createElement(tag);
   if (text) element.textContent = text;
@@ -59,11 +60,11 @@ function show([path, method, call]) {
   return article;
 }
 
-const document_ = await (await fetch('/openapi.json')).json();
+const document_ = await (await fetch(`${here}/openapi.json`)).json();
 const calls = Object.entries(document_.paths)
   .flatMap(([path, methods]) => Object.entries(methods).map(([method, call]) => [path, method, call]));
 document.getElementById('calls').replaceChildren(make('p', document_.info.description), index(calls), ...calls.map(show));
 // What the address names was not there when the browser looked for it.
 document.getElementById(location.hash.slice(1))?.scrollIntoView();
 // Learners have a console, client-services have none.
-document.getElementById('back').hidden = !(await fetch('/console/index.html', { method: 'HEAD' })).ok;
+document.getElementById('back').hidden = !(await fetch(`${here}/console/index.html`, { method: 'HEAD' })).ok;

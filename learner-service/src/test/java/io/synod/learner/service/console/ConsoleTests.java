@@ -36,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(60)
 class ConsoleTests {
 
-    private static final Pattern LINK = Pattern.compile("(?:src|href)=\"(/[^\"]*)\"|from '\\./([^']+)'");
+    private static final Pattern LINK = Pattern.compile("(?:src|href)=\"([^\"]*)\"|from '\\./([^']+)'");
 
     @LocalServerPort
     private int port;
@@ -78,7 +78,9 @@ class ConsoleTests {
         }
         Matcher link = LINK.matcher(page.body());
         while (!path.contains("/lib/") && link.find()) {
-            look(link.group(1) != null ? link.group(1) : "/console/" + link.group(2), seen);
+            String relative = link.group(1) != null ? link.group(1) : link.group(2);
+            assertThat(relative).as("a link in %s, which must hold behind a prefix", path).doesNotStartWith("/");
+            look(URI.create(path).resolve(relative).getPath(), seen);
         }
     }
 
