@@ -11,7 +11,8 @@ server:
       min-spare: 2
     accept-count: 64
     # A connection that is idle costs little; how many may read the log has a bound of its own.
-    max-connections: 8192
+    # There are fewer where the process may open few files.
+    max-connections: ${synod.http-connections-max:8192}
     # By default a connection ends after 100 requests, and who submits at full speed would connect all the time.
     max-keep-alive-requests: -1
 
@@ -57,7 +58,7 @@ management:
       isolated-json-mapper: false
     web:
       exposure:
-        include: health, info, metrics, prometheus, integrationgraph, loggers, paxos, rejoin, members, trim, backup
+        include: health, info, metrics, prometheus, integrationgraph, loggers, paxos, rejoin, members, trim, backup, continue
   endpoint:
     health:
       # Its details are shown to all, or to who has a token, as paxos.security.tokens says.

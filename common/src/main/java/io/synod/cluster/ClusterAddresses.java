@@ -93,6 +93,11 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
         };
     }
 
+    /** Returns whether the nodes of a type are listed or counted. */
+    static boolean isSet(PropertyValues cluster, NodeType type) {
+        return !isNobody(cluster, type);
+    }
+
     private static boolean isNobody(PropertyValues cluster, NodeType type) {
         Integer count = cluster.find(countProperty(type));
         return cluster.get(listProperty(type)).isEmpty() && (count == null || count == 0);

@@ -220,6 +220,20 @@ public final class ClusterFile {
         return addresses;
     }
 
+    /** Returns the nodes that the file itself names, without those that are only there by default. */
+    public List<NodeId> namedNodes() {
+        boolean hasHost = values.find(PaxosProperties.HOST) != null;
+        return addresses.addresses().keySet().stream()
+                .filter(node -> hasHost || ClusterAddresses.isSet(values, node.type())
+                        || http.containsKey(PropertyNames.uniform(HTTP + node)))
+                .toList();
+    }
+
+    /** Returns where the file says that the client-service of an id answers HTTP; null if it does not say. */
+    public @Nullable PeerAddress clientService(int id) {
+        return http.get(PropertyNames.uniform(HTTP + NodeType.CLIENT.label() + "-" + id));
+    }
+
     /** Where a node answers HTTP. */
     public PeerAddress http(NodeId node) {
         PeerAddress set = http.get(PropertyNames.uniform(HTTP + node));

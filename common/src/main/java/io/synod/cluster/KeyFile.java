@@ -5,11 +5,14 @@ import io.synod.protocol.seal.KeyScope;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
 
 /** Files of the keys that datagrams are sealed with. */
 public final class KeyFile {
 
     private static final int BYTES_MAX = 65_536;
+    private static final int FINGERPRINT_BYTES = 8;
 
     private KeyFile() {}
 
@@ -38,5 +41,15 @@ public final class KeyFile {
                 : "# Keys for clients of a Synod cluster. Anyone who has them speaks as a client.\n";
         return holder + "# The first seals, each is accepted: docs/keys-and-tokens.md says how they are rotated.\n"
                 + ring.text();
+    }
+
+    /**
+     * Returns a fingerprint of each key, by which a client finds out whether it has the cluster's keys. It is the beginning of a
+     * hash of the client key, so it is the same for a cluster key and the client key that follows from it, and reveals neither.
+     */
+    public static List<String> fingerprints(KeyRing ring) {
+        return ring.keys().stream()
+                .map(key -> HexFormat.of().formatHex(HttpToken.hashOf(key.forClients().text()), 0, FINGERPRINT_BYTES))
+                .toList();
     }
 }

@@ -40,6 +40,13 @@ public final class PropertyValues {
         return new PropertyValues(settings, false);
     }
 
+    /** Returns these values with others in the place of some. A list that is given as one text replaces all of its elements. */
+    public PropertyValues with(Map<String, String> others) {
+        List<Setting> all = new ArrayList<>(settings.values());
+        all.addAll(of(others).settings.values());
+        return new PropertyValues(all, refusesPlaceholders);
+    }
+
     /**
      * Returns the value of a property that has a default.
      *

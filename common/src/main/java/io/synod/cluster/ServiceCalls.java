@@ -37,6 +37,7 @@ public final class ServiceCalls {
 
     private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
     private static final int TOKEN_BYTES_MAX = 4_096;
+    private static final String ACCEPTED = "application/json, application/problem+json";
 
     /**
      * What came back.
@@ -233,7 +234,7 @@ public final class ServiceCalls {
      */
     public Answer call(PeerAddress service, String path, @Nullable String json, Duration wait) throws IOException {
         HttpURLConnection connection = open(service, path, wait);
-        connection.setRequestProperty("Accept", "application/json, application/problem+json");
+        connection.setRequestProperty("Accept", ACCEPTED);
         try {
             if (json != null) {
                 connection.setDoOutput(true);
@@ -242,12 +243,35 @@ public final class ServiceCalls {
                     body.write(json.getBytes(StandardCharsets.UTF_8));
                 }
             }
-            int status = connection.getResponseCode();
-            try (InputStream body = status >= 400 ? connection.getErrorStream() : connection.getInputStream()) {
-                return new Answer(status, body == null ? new byte[0] : body.readAllBytes());
-            }
+            return answer(connection);
         } catch (UncheckedIOException e) {
             throw e.getCause();
+        }
+    }
+
+    /**
+     * Puts a file to a path of a service.
+     *
+     * @param wait how long to wait for the answer
+     * @throws IOException if there is none
+     */
+    public Answer upload(PeerAddress service, String path, Path file, Duration wait) throws IOException {
+        HttpURLConnection connection = open(service, path, wait);
+        connection.setRequestMethod("PUT");
+        connection.setRequestProperty("Accept", ACCEPTED);
+        connection.setRequestProperty("Content-Type", "application/octet-stream");
+        connection.setDoOutput(true);
+        connection.setFixedLengthStreamingMode(Files.size(file));
+        try (OutputStream body = connection.getOutputStream()) {
+            Files.copy(file, body);
+        }
+        return answer(connection);
+    }
+
+    private static Answer answer(HttpURLConnection connection) throws IOException {
+        int status = connection.getResponseCode();
+        try (InputStream body = status >= 400 ? connection.getErrorStream() : connection.getInputStream()) {
+            return new Answer(status, body == null ? new byte[0] : body.readAllBytes());
         }
     }
 }

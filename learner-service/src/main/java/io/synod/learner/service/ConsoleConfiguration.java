@@ -1,10 +1,10 @@
 package io.synod.learner.service;
 
 import static io.synod.cluster.PaxosProperties.CAN_TRIM;
-import static io.synod.cluster.PaxosProperties.CLIENT_SERVICES;
 
 import io.synod.cluster.PropertyValues;
 import io.synod.cluster.ServiceCalls;
+import io.synod.config.ClientServices;
 import io.synod.http.ApiPageConfiguration;
 import io.synod.http.PageHeaders;
 import io.synod.learner.service.console.ClusterController;
@@ -19,6 +19,9 @@ import io.synod.protocol.NodeType;
 import io.synod.runtime.Node;
 import io.synod.udp.PeerAddress;
 import io.synod.udp.PeerDirectory;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +32,8 @@ import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry;
 import org.springframework.web.servlet.config.annotation.ViewControllerRegistry;
@@ -50,6 +55,7 @@ public class ConsoleConfiguration implements WebMvcConfigurer {
             PropertyValues properties,
             PaxosEndpoint endpoint,
             ServiceCalls calls,
+            ClientServices clientServices,
             Subscribers subscribers,
             ObjectProvider<HealthEndpoint> health) {
         NodeDescription description = server.core().description();
@@ -59,11 +65,11 @@ public class ConsoleConfiguration implements WebMvcConfigurer {
         ClusterView view = new ClusterView(
                 new ClusterView.Self(self, () -> NodeJson.VIEWS.valueToTree(endpoint.paxos()), () -> isReady(health)),
                 () -> addresses(node, peers), () -> node.memberships().newest().quorums(),
-                ClientServices.parse(properties.get(CLIENT_SERVICES)), calls, System::nanoTime);
+                clientServices, calls, System::nanoTime);
         ClusterController.Abilities abilities = new ClusterController.Abilities(
                 properties.get(CAN_TRIM),
                 // A replica takes values itself.
-                properties.get(CLIENT_SERVICES).size() + (description.role() == NodeType.REPLICA ? 1 : 0),
+                () -> clientServices.get().size() + (description.role() == NodeType.REPLICA ? 1 : 0),
                 subscribers.max());
         return new ClusterController(view, description.cluster().name(), () -> node.memberships().newest(),
                 self.toString(), abilities, subscribers::count);
@@ -98,5 +104,20 @@ public class ConsoleConfiguration implements WebMvcConfigurer {
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
         registry.addInterceptor(new PageHeaders()).addPathPatterns("/", "/console/**");
+        registry.addInterceptor(new ToTheRoot()).addPathPatterns("/console/index.html");
+    }
+
+    /** The page's links are relative, so that a proxy may add a prefix. They hold only where the page is shown at the root. */
+    private static final class ToTheRoot implements HandlerInterceptor {
+
+        @Override
+        public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
+            if (request.getDispatcherType() != DispatcherType.REQUEST || !request.getMethod().equals("GET")) {
+                return true;
+            }
+            response.setStatus(HttpServletResponse.SC_FOUND);
+            response.setHeader(HttpHeaders.LOCATION, "../");
+            return false;
+        }
     }
 }

@@ -1,11 +1,11 @@
 package io.synod.learner.service;
 
-import static io.synod.cluster.PaxosProperties.CLIENT_SERVICES;
 import static io.synod.cluster.PaxosProperties.LEARNER_FREE_BYTES_MIN;
 import static io.synod.cluster.PaxosProperties.SUBSCRIBERS_MAX;
 
 import io.synod.cluster.PropertyValues;
 import io.synod.cluster.ServiceCalls;
+import io.synod.config.ClientServices;
 import io.synod.http.ProblemJson;
 import io.synod.http.TicketController;
 import io.synod.http.Tickets;
@@ -117,8 +117,8 @@ public class LearnerConfiguration {
     /** A replica takes values itself. */
     @Bean
     @ConditionalOnProperty(name = "paxos.role", havingValue = "learner", matchIfMissing = true)
-    SubmissionController submissionController(PropertyValues properties, ServiceCalls calls) {
-        return new SubmissionController(ClientServices.parse(properties.get(CLIENT_SERVICES)), calls);
+    SubmissionController submissionController(ClientServices services, ServiceCalls calls) {
+        return new SubmissionController(services, calls);
     }
 
     @Bean

@@ -15,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -35,14 +36,14 @@ final class SubmissionController {
     /** Longer than the client-service waits for an outcome. */
     private static final Duration ANSWER_MAX = Duration.ofMinutes(2);
 
-    private final List<PeerAddress> services;
+    private final Supplier<List<PeerAddress>> services;
     private final ServiceCalls calls;
 
     /**
-     * @param services where client-services answer
+     * @param services tells where client-services answer at present
      * @param calls how they are called: in this learner's name, which has judged who submits
      */
-    SubmissionController(List<PeerAddress> services, ServiceCalls calls) {
+    SubmissionController(Supplier<List<PeerAddress>> services, ServiceCalls calls) {
         this.services = services;
         this.calls = calls;
     }
@@ -52,12 +53,13 @@ final class SubmissionController {
         if (!IdempotencyKeyHeader.isAllowed(request)) {
             return respond(IdempotencyKeyHeader.problem(request));
         }
-        if (services.isEmpty()) {
+        List<PeerAddress> present = services.get();
+        if (present.isEmpty()) {
             return notSubmitted("this learner knows no client-service: submit at one, or name it in"
                     + " paxos.learner.client-services");
         }
         String why = "";
-        for (PeerAddress service : services) {
+        for (PeerAddress service : present) {
             try {
                 return answer(
                         calls.client().send(forward(request, service), HttpResponse.BodyHandlers.ofByteArray()),

@@ -60,7 +60,7 @@ class SubmissionControllerTests {
 
     private static MockMvc learner(PeerAddress... services) {
         return MockMvcBuilders
-                .standaloneSetup(new SubmissionController(List.of(services), ServiceCalls.plain()))
+                .standaloneSetup(new SubmissionController(() -> List.of(services), ServiceCalls.plain()))
                 .build();
     }
 

@@ -8,6 +8,7 @@ import io.synod.cluster.PaxosProperties;
 import io.synod.cluster.Property;
 import io.synod.cluster.PropertyValues;
 import io.synod.cluster.ValueType;
+import io.synod.node.newlog.NewLogNote;
 import io.synod.node.part.HttpTokens;
 import io.synod.node.part.NodeDescription;
 import java.util.LinkedHashMap;
@@ -40,8 +41,8 @@ public final class PaxosEnvironment implements EnvironmentPostProcessor, Ordered
         if (!environment.containsProperty("paxos.role")) {
             return;
         }
-        PropertyValues properties = bind(environment);
-        NodeDescription node = NodeDescription.of(properties);
+        NodeDescription node = describe(environment);
+        PropertyValues properties = node.properties();
         requireHttpGuarded(environment, "server.address", properties);
         requireHttpGuarded(environment, "management.server.address", properties);
         requireOneHttpPort(environment);
@@ -50,9 +51,21 @@ public final class PaxosEnvironment implements EnvironmentPostProcessor, Ordered
         derived.put("management.endpoint.health.show-details",
                 HttpTokens.inForce(properties) ? "when-authorized" : "always");
         derived.put("server.port", node.role().httpPort(node.id()));
+        derived.put("synod.http-connections-max", OpenFiles.connectionsMax(OpenFiles.limit()));
         LogLevels.of(properties.get(VERBOSITY))
                 .forEach((logger, level) -> derived.put("logging.level." + logger, level));
         environment.getPropertySources().addLast(new MapPropertySource("paxosDerived", derived));
+    }
+
+    /** Describes the node by its configuration, and by the note that a recovery or a restore has left. */
+    private static NodeDescription describe(ConfigurableEnvironment environment) {
+        NodeDescription configured = NodeDescription.of(bind(environment));
+        Map<String, String> noted = NewLogNote.overrides(configured);
+        if (noted.isEmpty()) {
+            return configured;
+        }
+        environment.getPropertySources().addFirst(new MapPropertySource("paxosNewLog", new LinkedHashMap<>(noted)));
+        return NodeDescription.of(bind(environment));
     }
 
     /**

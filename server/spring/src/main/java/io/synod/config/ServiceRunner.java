@@ -1,9 +1,12 @@
 package io.synod.config;
 
 import io.synod.cluster.ConfigurationException;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.config.ConfigDataNotFoundException;
 import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /** Runs the application of a service. What keeps it from starting is told in one line by {@link StartFailureReporter}. */
 public final class ServiceRunner {
@@ -11,6 +14,7 @@ public final class ServiceRunner {
     /** {@code EX_CONFIG} of sysexits. */
     static final int WRONG_CONFIGURATION = 78;
 
+    private static final int FAILED = 1;
     private static final int WRONG_COMMAND_LINE = 2;
 
     private ServiceRunner() {}
@@ -26,13 +30,51 @@ public final class ServiceRunner {
                             + String.join(" ", arguments));
             System.exit(WRONG_COMMAND_LINE);
         }
+        start(application, arguments);
+    }
+
+    private static void start(Class<?> application, String... arguments) {
+        SpringApplication spring = new SpringApplication(application);
+        spring.setMainApplicationClass(application);
+        spring.addInitializers(context -> context.getBeanFactory().registerSingleton("restart",
+                restartOf(context, application, arguments)));
         try {
-            SpringApplication.run(application, arguments);
+            spring.run(arguments);
         } catch (RuntimeException failure) {
             if (isOfConfiguration(failure)) {
                 System.exit(WRONG_CONFIGURATION);
             }
             throw failure;
+        }
+    }
+
+    private static Restart restartOf(ConfigurableApplicationContext context, Class<?> application,
+            String... arguments) {
+        AtomicBoolean begun = new AtomicBoolean();
+        return between -> {
+            if (begun.compareAndSet(false, true)) {
+                // This thread alone keeps the process alive meanwhile. The caller's class loader ends with the web server.
+                Thread thread = Thread.ofPlatform().name("restart").daemon(false).inheritInheritableThreadLocals(false)
+                        .unstarted(() -> restart(context, between, application, arguments));
+                thread.setContextClassLoader(application.getClassLoader());
+                thread.start();
+            }
+        };
+    }
+
+    private static void restart(ConfigurableApplicationContext context, Restart.Work between, Class<?> application,
+            String... arguments) {
+        context.close();
+        try {
+            between.run();
+        } catch (IOException | RuntimeException e) {
+            System.err.println("The restart could not be prepared: " + e);
+        }
+        try {
+            start(application, arguments);
+        } catch (RuntimeException _) {
+            // Spring has reported the failure.
+            System.exit(FAILED);
         }
     }
 

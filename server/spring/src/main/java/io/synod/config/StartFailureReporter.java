@@ -26,7 +26,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * Says in one line on standard error why a service does not start, when it is something that its user can fix: a
- * property, a port that is taken, or a store. It goes there and not to the log, since a wrong configuration is found before there is one.
+ * property, a port that is taken, a store, or a directory that cannot be written. It goes there and not to the log, since a wrong configuration is found before there is one.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class StartFailureReporter implements SpringBootExceptionReporter {
@@ -71,6 +71,11 @@ final class StartFailureReporter implements SpringBootExceptionReporter {
             // Boot's exception of the web server, which this library does not depend on; or the socket's own.
             if (t.getClass().getSimpleName().equals("PortInUseException") || t instanceof BindException) {
                 return httpPort();
+            }
+            if (String.valueOf(t.getMessage()).startsWith("Unable to create tempDir")) {
+                return "the web server cannot write to the directory for temporary files, "
+                        + System.getProperty("java.io.tmpdir") + " (" + chain.getLast().getMessage()
+                        + "): make it writable, or name another by -Djava.io.tmpdir=DIR in SYNOD_JAVA_OPTS";
             }
         }
         return null;

@@ -40,8 +40,8 @@ import org.springframework.web.filter.CorsFilter;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What guards a service's HTTP, from outside in: the audit log, the guard against foreign pages, what allowed ones may do (CORS), and where
- * tokens are in force Spring Security's chain. And what answers errors, alike at every service.
+ * What guards a service's HTTP, from outside in: the audit log, the guard against foreign pages, what allowed ones may do (CORS), where
+ * tokens are in force Spring Security's chain, and the bound of bodies. And what answers errors, alike at every service.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
@@ -58,6 +58,7 @@ public class HttpConfiguration {
     private static final int GUARD_ORDER = AUDIT_ORDER + 1;
     private static final int CORS_ORDER = AUDIT_ORDER + 2;
     static final int TOKENS_ORDER = AUDIT_ORDER + 3;
+    private static final int BODY_ORDER = AUDIT_ORDER + 4;
 
     static HttpAccess access(Environment environment) {
         return HttpAccess.of(environment, PaxosEnvironment.bind(environment));
@@ -135,6 +136,11 @@ public class HttpConfiguration {
         FilterRegistrationBean<CorsFilter> registration = registration(filter, CORS_ORDER);
         registration.setEnabled(!origins.isEmpty());
         return registration;
+    }
+
+    @Bean
+    FilterRegistrationBean<BodyLimitFilter> bodyLimitFilter(Refusals refusals) {
+        return registration(new BodyLimitFilter(refusals), BODY_ORDER);
     }
 
     private static <T extends jakarta.servlet.Filter> FilterRegistrationBean<T> registration(T filter, int order) {

@@ -1,10 +1,7 @@
 package io.synod.observability;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.synod.node.part.NodeCore;
 import io.synod.node.report.NodeReport;
-import io.synod.node.status.NodeViews;
-import io.synod.udp.UdpTransport;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -18,8 +15,8 @@ public final class PaxosEndpoint {
 
     private final NodeReport report;
 
-    public PaxosEndpoint(NodeCore core, UdpTransport transport, NodeViews views) {
-        this.report = new NodeReport(core, transport, views);
+    public PaxosEndpoint(NodeReport report) {
+        this.report = report;
     }
 
     @ReadOperation

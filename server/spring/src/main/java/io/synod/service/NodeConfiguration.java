@@ -3,8 +3,10 @@ package io.synod.service;
 import io.synod.cluster.PropertyValues;
 import io.synod.cluster.ServiceCalls;
 import io.synod.config.PaxosEnvironment;
+import io.synod.config.Restart;
 import io.synod.http.HttpConfiguration;
 import io.synod.node.ServerNode;
+import io.synod.node.newlog.NewLogs;
 import io.synod.node.part.NodeDescription;
 import io.synod.runtime.EventLoop;
 import io.synod.udp.UdpEndpoint;
@@ -103,5 +105,20 @@ public class NodeConfiguration {
     @Bean
     NodeLifecycle nodeLifecycle(ServerNode node, UdpBatchInboundAdapter paxosInbound) {
         return new NodeLifecycle(node, paxosInbound);
+    }
+
+    @Bean
+    NewLogs newLogs(ServerNode node) {
+        return new NewLogs(node.core());
+    }
+
+    @Bean
+    ContinueEndpoint continueEndpoint(NewLogs logs, ObjectProvider<Restart> restart) {
+        return new ContinueEndpoint(logs, restart.getIfAvailable());
+    }
+
+    @Bean
+    RestoreController restoreController(NewLogs logs) {
+        return new RestoreController(logs);
     }
 }

@@ -2,21 +2,25 @@ package io.synod.service;
 
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.config.MeterFilter;
+import io.synod.config.ClientServices;
 import io.synod.node.ServerNode;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.report.NodeJson;
+import io.synod.node.report.NodeReport;
 import io.synod.node.status.DatagramAccess;
 import io.synod.node.status.StoreProbe;
 import io.synod.observability.NodeHealth;
 import io.synod.observability.NodeMetrics;
 import io.synod.observability.PaxosEndpoint;
 import io.synod.runtime.EventLoop;
+import io.synod.udp.PeerAddress;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.jackson.EndpointJsonMapper;
 import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Metrics, health and the {@code paxos} endpoint of a node. */
 @Configuration(proxyBeanMethods = false)
@@ -76,7 +80,13 @@ class NodeObservabilityConfiguration {
     }
 
     @Bean
-    PaxosEndpoint paxosEndpoint(ServerNode node) {
-        return new PaxosEndpoint(node.core(), node.transport(), node.views());
+    ClientServices clientServices(ConfigurableEnvironment environment) {
+        return new ClientServices(environment, System::nanoTime);
+    }
+
+    @Bean
+    PaxosEndpoint paxosEndpoint(ServerNode node, ClientServices clientServices) {
+        return new PaxosEndpoint(new NodeReport(node.core(), node.transport(), node.views(),
+                () -> clientServices.get().stream().map(PeerAddress::toString).toList()));
     }
 }

@@ -64,7 +64,7 @@ public final class ClusterController {
      * @param clientServices how many client-services it may hand values on to; a replica counts as one
      * @param subscribersMax how many may read the log here
      */
-    public record Abilities(boolean canTrim, int clientServices, int subscribersMax) {}
+    public record Abilities(boolean canTrim, IntSupplier clientServices, int subscribersMax) {}
 
     public ClusterController(
             ClusterView view, String name, Supplier<Membership> membership, String self, Abilities abilities,
@@ -88,7 +88,7 @@ public final class ClusterController {
                 present.quorums().phase1(),
                 present.quorums().phase2(),
                 abilities.canTrim(),
-                abilities.clientServices(),
+                abilities.clientServices().getAsInt(),
                 subscribers.getAsInt(),
                 abilities.subscribersMax(),
                 present.number(),

@@ -79,7 +79,7 @@ public final class ClusterView {
     private final Self self;
     private final Supplier<Map<NodeId, PeerAddress>> addresses;
     private final Supplier<Quorums> quorums;
-    private final List<PeerAddress> clientServices;
+    private final Supplier<List<PeerAddress>> clientServices;
     private final Survey<JsonNode> survey;
     private final LongSupplier clock;
     private final ReentrantLock lock = new ReentrantLock();
@@ -89,12 +89,12 @@ public final class ClusterView {
     /**
      * @param addresses tells where the datagrams of each present member go
      * @param quorums tells the quorums of the present members
-     * @param clientServices where client-services answer over HTTP
+     * @param clientServices tells where client-services answer over HTTP
      * @param calls how the other services are called
      * @param clock gives nanoseconds, as {@link System#nanoTime} does
      */
     public ClusterView(Self self, Supplier<Map<NodeId, PeerAddress>> addresses, Supplier<Quorums> quorums,
-            List<PeerAddress> clientServices, ServiceCalls calls, LongSupplier clock) {
+            Supplier<List<PeerAddress>> clientServices, ServiceCalls calls, LongSupplier clock) {
         this.self = self;
         this.addresses = addresses;
         this.quorums = quorums;
@@ -147,7 +147,8 @@ public final class ClusterView {
         List<Target> all = new ArrayList<>();
         addresses.get().forEach((node, udp) -> all.add(new Target(node.toString(), node.type(), node.id(),
                 new PeerAddress(udp.host(), udp.port() + NodeType.HTTP_ABOVE_UDP), node.equals(self.node()))));
-        clientServices.forEach(http -> all.add(new Target("client at " + http, NodeType.CLIENT, -1, http, false)));
+        clientServices.get()
+                .forEach(http -> all.add(new Target("client at " + http, NodeType.CLIENT, -1, http, false)));
         return all;
     }
 

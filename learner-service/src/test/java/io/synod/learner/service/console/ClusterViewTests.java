@@ -77,7 +77,7 @@ class ClusterViewTests {
         addresses.put(NodeId.of(NodeType.PROPOSER, 0), new PeerAddress("127.0.0.1", 2));
         addresses.put(SELF, new PeerAddress("127.0.0.1", 3));
         return new ClusterView(new ClusterView.Self(SELF, JsonNodeFactory.instance::objectNode, () -> true),
-                () -> addresses, () -> Quorums.majority(1), client == null ? List.of() : List.of(client),
+                () -> addresses, () -> Quorums.majority(1), () -> client == null ? List.of() : List.of(client),
                 ServiceCalls.plain(), nanos::get);
     }
 
@@ -88,7 +88,7 @@ class ClusterViewTests {
                 {"roles": {"acceptor": {"status": "VOTING"}, "learner": {"state": "CURRENT", "delivered": 40},
                  "proposer": {"state": "LEADER", "watermark": 42, "counters": {"rejections": %d}}}}"""
                 .formatted(rejections)), () -> ready);
-        return new ClusterView(self, () -> Map.of(replica, NOBODY), () -> Quorums.majority(1), List.of(),
+        return new ClusterView(self, () -> Map.of(replica, NOBODY), () -> Quorums.majority(1), List::of,
                 ServiceCalls.plain(), nanos::get);
     }
 

@@ -1,15 +1,20 @@
 package io.synod.node.report;
 
+import io.synod.cluster.KeyFile;
 import io.synod.cluster.KeyFollower;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.status.NodeViews;
 import io.synod.node.status.StoreProbe;
 import io.synod.protocol.Levels;
+import io.synod.protocol.NodeId;
 import io.synod.protocol.Quorums;
+import io.synod.protocol.RoleType;
 import io.synod.protocol.codec.RejectReason;
+import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.membership.Member;
 import io.synod.protocol.membership.Membership;
+import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.SealKey;
 import io.synod.runtime.EventLoop;
@@ -21,8 +26,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code GET /actuator/paxos} shows: who this node is, how its loop and socket do, whom it knows, and each role's view. */
@@ -39,14 +46,26 @@ public final class NodeReport {
     public record NodeInfo(String role, int id, String name, String incarnation, Levels levels) {}
 
     /**
-     * Who belongs to the cluster, as far as the node knows, and at which protocol level they speak. {@code olderClients}
-     * are the addresses of running clients that do not speak the node's highest level.
+     * Who belongs to the cluster, as far as the node knows, and at which protocol level they speak.
+     *
+     * @param olderClients the addresses of running clients that do not speak the node's highest level
+     * @param log the log that the members are of; null before one is known
+     * @param continues the node's {@code paxos.cluster.continues}; null without one
+     * @param clientServices where a learner knows client-services to answer over HTTP; null for another node
      */
     public record ClusterInfo(String name, int acceptors, int proposers, int learners, boolean replicas,
-            Quorums quorums, int trimQuorum, int trimMin, MembersInfo members, int level, List<String> olderClients) {}
+            Quorums quorums, int trimQuorum, int trimMin, MembersInfo members, int level, List<String> olderClients,
+            @Nullable String log, @Nullable String continues, @Nullable List<String> clientServices) {}
 
-    /** The ids of the members; {@code number} counts the memberships of the log, and is 0 before one is known. */
-    public record MembersInfo(int number, List<Integer> acceptors, List<Integer> proposers, List<Integer> learners) {}
+    /**
+     * The members, by their ids.
+     *
+     * @param number counts the memberships of the log, and is 0 before one is known
+     * @param addresses where this node sends the datagrams of each member, by the member's name
+     * @param placed the members whose addresses the log names; for the others each node goes by its own list
+     */
+    public record MembersInfo(int number, List<Integer> acceptors, List<Integer> proposers, List<Integer> learners,
+            Map<String, String> addresses, List<String> placed) {}
 
     public record LoopInfo(String state, @Nullable String failure, @Nullable String storageFailure, long rounds,
             int mailboxTasks, long commits, long waitingMessages, long waitingBytes) {}
@@ -59,8 +78,10 @@ public final class NodeReport {
     /**
      * The ids of the keys that datagrams are sealed with: {@code sending} is 0 for plain text, {@code accepted} all that are
      * opened, {@code underOther} how many datagrams were acted on that were sealed with another than {@code sending}.
+     * {@code fingerprints} are those of the accepted keys ({@link KeyFile#fingerprints}).
      */
-    public record KeyInfo(int sending, List<Integer> accepted, long underOther, @Nullable String problem) {}
+    public record KeyInfo(int sending, List<Integer> accepted, long underOther, @Nullable String problem,
+            List<String> fingerprints) {}
 
     /** A configured node; {@code silentMillis} is null before anything came from it, {@code keyId} is 0 for plain text. */
     public record PeerInfo(String node, String configured, @Nullable String address, @Nullable String problem,
@@ -73,8 +94,15 @@ public final class NodeReport {
     private final PeerDirectory peers;
     private final NodeViews views;
     private final KeyFollower keys;
+    private final Supplier<List<String>> clientServices;
 
     public NodeReport(NodeCore core, UdpTransport transport, NodeViews views) {
+        this(core, transport, views, List::of);
+    }
+
+    /** @param clientServices tells where client-services answer over HTTP at present */
+    public NodeReport(NodeCore core, UdpTransport transport, NodeViews views, Supplier<List<String>> clientServices) {
+        this.clientServices = clientServices;
         this.description = core.description();
         this.node = core.node();
         this.loop = core.loop();
@@ -102,12 +130,26 @@ public final class NodeReport {
     }
 
     private ClusterInfo clusterInfo(NodeViews.@Nullable Views current) {
-        Membership now = node.memberships().newest();
+        Memberships known = node.memberships();
+        Membership now = known.newest();
+        Continuation continuation = description.continuation();
         return new ClusterInfo(description.cluster().name(), now.acceptors().size(), now.proposers().size(),
                 now.learners().size(), now.replicas(), now.quorums(),
                 now.number() == 0 ? description.trimQuorum() : now.trimQuorum(), description.trimMin(),
-                new MembersInfo(now.number(), ids(now.acceptors()), ids(now.proposers()), ids(now.learners())),
-                now.level(), current == null ? List.of() : current.olderClients());
+                membersInfo(now),
+                now.level(), current == null ? List.of() : current.olderClients(),
+                known.logId().isKnown() ? known.logId().toString() : null,
+                continuation == null ? null : continuation.toString(),
+                description.has(RoleType.LEARNER) ? clientServices.get() : null);
+    }
+
+    private MembersInfo membersInfo(Membership now) {
+        Set<NodeId> members = now.nodes();
+        Map<String, String> addresses = new LinkedHashMap<>();
+        peers.peers().stream().filter(peer -> members.contains(peer.node()))
+                .forEach(peer -> addresses.put(peer.node().toString(), peer.configured().toString()));
+        return new MembersInfo(now.number(), ids(now.acceptors()), ids(now.proposers()), ids(now.learners()), addresses,
+                members.stream().filter(member -> !now.addressOf(member).isEmpty()).map(NodeId::toString).toList());
     }
 
     private static List<Integer> ids(List<Member> members) {
@@ -142,7 +184,7 @@ public final class NodeReport {
     private KeyInfo keyInfo() {
         KeyRing ring = keys.ring();
         return new KeyInfo(keys.sendingId(), ring == null ? List.of() : ring.keys().stream().map(SealKey::id).toList(),
-                node.counters().underOtherKey(), keys.problem());
+                node.counters().underOtherKey(), keys.problem(), ring == null ? List.of() : KeyFile.fingerprints(ring));
     }
 
     private PeerInfo peerInfo(PeerDirectory.Peer peer) {

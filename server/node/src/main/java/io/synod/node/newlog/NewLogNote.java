@@ -1,0 +1,109 @@
+package io.synod.node.newlog;
+
+import io.synod.node.part.NodeDescription;
+import io.synod.protocol.RoleType;
+import io.synod.runtime.StoreUnusableException;
+import io.synod.storage.StoreFiles;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+
+/**
+ * The file {@code new-log.properties} in a node's data directory, which keeps a {@link NewLog} so that nobody has to edit the
+ * configuration. The note wins over the continuation and over the members that it has superseded, and over no others: a configuration
+ * that an operator has changed since is newer than the note.
+ */
+public final class NewLogNote {
+
+    private static final String FILE = "new-log.properties";
+    private static final String SUPERSEDES_CONTINUES = "supersedes.continues";
+    private static final String SUPERSEDES_MEMBERS = "supersedes.members";
+    private static final String SEPARATOR = ";";
+
+    private NewLogNote() {}
+
+    /** Returns where a node keeps its note: with its log if it has one, since that outlives its acceptor's store. */
+    public static Path file(NodeDescription node) {
+        return (node.has(RoleType.LEARNER) ? node.learnerDirectory() : node.acceptorDirectory()).resolve(FILE);
+    }
+
+    /**
+     * Returns the properties in which a node's note wins over its configuration; none without a note.
+     *
+     * @param configured the node as its configuration alone describes it
+     * @throws StoreUnusableException if the note cannot be read
+     */
+    public static Map<String, String> overrides(NodeDescription configured) {
+        Map<String, String> overrides = new LinkedHashMap<>();
+        try {
+            Properties note = read(file(configured));
+            if (!note.isEmpty()) {
+                NewLog log = NewLog.parse(note.getProperty("continues", ""), note.getProperty("members", ""),
+                        Integer.parseInt(note.getProperty("phase1", "")),
+                        Integer.parseInt(note.getProperty("phase2", "")));
+                if (superseded(note, SUPERSEDES_CONTINUES).contains(continuation(configured))) {
+                    overrides.putAll(log.continuationProperty());
+                }
+                if (superseded(note, SUPERSEDES_MEMBERS).contains(members(configured))) {
+                    overrides.putAll(log.memberProperties());
+                }
+            }
+            return overrides;
+        } catch (IOException | IllegalArgumentException e) {
+            throw new StoreUnusableException(file(configured) + " cannot be read (" + e.getMessage()
+                    + "): put paxos.cluster.continues and the present members into the configuration, and delete it",
+                    e);
+        }
+    }
+
+    /**
+     * Writes the note, which is durable on return.
+     *
+     * @param running the node as it has run, with what a former note said
+     */
+    static void write(NodeDescription running, NewLog log) throws IOException {
+        Path file = file(running);
+        Properties former = read(file);
+        Files.createDirectories(file.getParent());
+        StoreFiles.write(file, List.of(
+                "# Written for synod recover or synod restore. It wins over the configured values that it supersedes.",
+                "continues=" + log.continuation(), "members=" + NewLog.text(log.members()), "phase1=" + log.phase1(),
+                "phase2=" + log.phase2(), supersedes(former, SUPERSEDES_CONTINUES, continuation(running)),
+                supersedes(former, SUPERSEDES_MEMBERS, members(running))));
+    }
+
+    private static Properties read(Path file) throws IOException {
+        Properties note = new Properties();
+        if (Files.exists(file)) {
+            note.load(new StringReader(Files.readString(file)));
+        }
+        return note;
+    }
+
+    private static String supersedes(Properties former, String name, String value) {
+        Set<String> values = new LinkedHashSet<>(superseded(former, name));
+        values.add(value);
+        return name + "=" + String.join(SEPARATOR, values);
+    }
+
+    private static List<String> superseded(Properties note, String name) {
+        String values = note.getProperty(name);
+        return values == null ? List.of() : List.of(values.split(SEPARATOR, -1));
+    }
+
+    private static String continuation(NodeDescription node) {
+        return Objects.toString(node.continuation(), "none");
+    }
+
+    private static String members(NodeDescription node) {
+        return NewLog.text(node.cluster().addresses()) + " " + node.quorums().phase1() + " " + node.quorums().phase2();
+    }
+}

@@ -1,0 +1,210 @@
+package io.synod.node.newlog;
+
+import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.PaxosProperties;
+import io.synod.cluster.StorageKind;
+import io.synod.logging.Logger;
+import io.synod.node.part.NodeCore;
+import io.synod.node.part.NodeDescription;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.RoleType;
+import io.synod.storage.StoreFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes a node into a new log. The command takes each step at all members before it takes the next at any. Thread-safe.
+ *
+ * <table>
+ * <caption>Steps</caption>
+ * <tr><th>step</th><th>does</th></tr>
+ * <tr><td>{@link #check}</td><td>refuses a log that the node could not start in</td></tr>
+ * <tr><td>{@link #put}, {@link #stage}</td><td>bring a backup beside the learner's store, and read it</td></tr>
+ * <tr><td>{@link #halt}</td><td>ends the loop. An acceptor that still answered would be noted with its former store by those that
+ * form the new log (rule S10)</td></tr>
+ * <tr><td>{@link #begin}</td><td>once the node is closed, sets its former stores aside and writes the {@link NewLogNote}</td></tr>
+ * </table>
+ *
+ * Until the last step a restart brings the node back as it was.
+ */
+public final class NewLogs {
+
+    private static final Logger log = Logger.of(NewLogs.class);
+    private static final long HALT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+    /** What the node's learner begins the new log with. */
+    public enum LearnerData {
+        /** It keeps what it has stored. */
+        OWN,
+        /** It begins empty, and takes the log from another learner. */
+        NONE,
+        /** It begins with the backup that was staged. */
+        BACKUP
+    }
+
+    private final NodeCore core;
+    private final NodeDescription node;
+    private final StagedBackup staged;
+    private @Nullable NewLog haltedFor;
+
+    public NewLogs(NodeCore core) {
+        this.core = core;
+        this.node = core.description();
+        this.staged = new StagedBackup(node);
+    }
+
+    /**
+     * Sees that the node could start in a new log, and drops what an earlier restore has left.
+     *
+     * @param backupBytes the size of the backup that is to come; 0 for none
+     * @throws ProblemException if it could not
+     */
+    public synchronized void check(NewLog next, long backupBytes) throws IOException {
+        requirePossible(next);
+        if (node.has(RoleType.LEARNER)) {
+            staged.clear();
+            if (backupBytes > 0) {
+                staged.requireRoom(backupBytes);
+            }
+        }
+    }
+
+    private void requirePossible(NewLog next) {
+        if (!next.members().containsKey(core.identity().nodeId())) {
+            throw ProblemException.badRequest("the members of the new log do not include " + core.identity().nodeId());
+        }
+        if (node.has(RoleType.LEARNER)
+                && node.properties().get(PaxosProperties.LEARNER_STORAGE) == StorageKind.MEMORY) {
+            throw ProblemException.conflict(ProblemType.NO_STORE,
+                    "this learner keeps its log in memory (" + PaxosProperties.LEARNER_STORAGE + ")");
+        }
+        try {
+            var unused = NodeDescription
+                    .of(node.properties().with(next.memberProperties()).with(next.continuationProperty()));
+        } catch (ConfigurationException e) {
+            throw ProblemException.conflict(ProblemType.MEMBERS_STAY,
+                    "this node could not start in the new log: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Takes one file of a backup.
+     *
+     * @param file the file's path in the backup
+     * @param sha256 the file's SHA-256, in hexadecimal digits
+     * @throws ProblemException if the file is refused
+     */
+    public synchronized void put(String file, long bytes, String sha256, InputStream body) throws IOException {
+        requireLearner();
+        staged.put(file, bytes, sha256, body);
+    }
+
+    /**
+     * Reads the backup that was put, and makes it this learner's.
+     *
+     * @throws ProblemException if it does not hold what the new log takes over
+     */
+    public synchronized void stage(NewLog next) throws IOException {
+        requireLearner();
+        staged.check(next.continuation(), core.identity().drawStorageId());
+    }
+
+    private void requireLearner() {
+        if (!node.has(RoleType.LEARNER)) {
+            throw ProblemException.conflict(ProblemType.NO_STORE, "only a learner takes a backup");
+        }
+    }
+
+    /**
+     * Ends the node's loop, and returns when it has ended.
+     *
+     * @throws ProblemException if the node could not begin the new log, or the loop does not end
+     */
+    public synchronized void halt(NewLog next, LearnerData data) throws InterruptedException {
+        requirePossible(next);
+        requireStaged(next, data);
+        log.warn("By request, this node halts for a new log that continues {}. If none begins, restart it",
+                next.continuation());
+        core.loop().stop();
+        if (!core.loop().awaitEnd(HALT_NANOS_MAX)) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the loop does not end: restart this service");
+        }
+        haltedFor = next;
+    }
+
+    private void requireStaged(NewLog next, LearnerData data) {
+        if (data == LearnerData.BACKUP && node.has(RoleType.LEARNER) && !staged.isCheckedFor(next.continuation())) {
+            throw ProblemException.conflict(ProblemType.NO_STORE, "no backup is staged here for this new log");
+        }
+    }
+
+    /**
+     * Sees that {@link #begin} may follow.
+     *
+     * @throws ProblemException if the node was not halted for this log
+     */
+    public synchronized void requireHalted(NewLog next, LearnerData data) {
+        if (!next.equals(haltedFor)) {
+            throw ProblemException.conflict(ProblemType.MEMBERS_STAY, "this node was not halted for this new log");
+        }
+        requireStaged(next, data);
+    }
+
+    /**
+     * Prepares the next start, after the node was closed. Nothing is deleted. The note comes last: a node that is killed before starts in
+     * the former log with fewer stores, as after the loss of a disk.
+     */
+    public synchronized void begin(NewLog next, LearnerData data) throws IOException {
+        requireHalted(next, data);
+        if (node.has(RoleType.ACCEPTOR)) {
+            setAside(node.acceptorDirectory(), List.of("store"));
+        }
+        if (node.has(RoleType.LEARNER) && data != LearnerData.OWN) {
+            setAside(node.learnerDirectory(), StagedBackup.FOLDERS);
+            if (data == LearnerData.BACKUP) {
+                move(staged.path(), node.learnerDirectory(), StagedBackup.FOLDERS);
+            }
+            staged.clear();
+        }
+        try {
+            NewLogNote.write(node, next);
+        } catch (IOException e) {
+            if (node.role() != NodeType.PROPOSER) {
+                throw e;
+            }
+            // A proposer has no store, and so perhaps no directory. It follows the log that the acceptors name.
+            log.warn("This proposer goes by its configuration, since it cannot write {}: {}", NewLogNote.file(node),
+                    e.toString());
+        }
+    }
+
+    /** The folder lies inside the directory, which may be a volume of its own. */
+    private static void setAside(Path directory, List<String> folders) throws IOException {
+        if (folders.stream().map(directory::resolve).noneMatch(Files::exists)) {
+            return;
+        }
+        Path aside = directory.resolve("former-1");
+        for (int number = 2; Files.exists(aside); number++) {
+            aside = directory.resolve("former-" + number);
+        }
+        Files.createDirectory(aside);
+        move(directory, aside, folders);
+        log.warn("The former store stays in {} until you delete it", aside);
+    }
+
+    private static void move(Path from, Path to, List<String> folders) throws IOException {
+        for (String folder : folders) {
+            if (Files.exists(from.resolve(folder))) {
+                StoreFiles.move(from.resolve(folder), to.resolve(folder));
+            }
+        }
+        StoreFiles.syncDirectory(from);
+    }
+}
