@@ -24,10 +24,15 @@ import io.synod.cli.log.TailCommand;
 import io.synod.cli.log.TrimCommand;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.site.InitCommand;
 import io.synod.cluster.ConfigurationException;
 import io.synod.cluster.NearestName;
+import io.synod.internal.Failure;
+import io.synod.runtime.IncompatibleNodeException;
+import io.synod.runtime.LoopUnavailableException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +64,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class SynodCommand implements Runnable {
 
     /** The commands of this jar, in the order of the help. The commands of the tools follow {@code simulate}. */
-    private static final List<Class<?>> COMMANDS = List.of(DemoCommand.class, UpCommand.class, StartCommand.class,
+    private static final List<Class<?>> COMMANDS = List.of(DemoCommand.class, UpCommand.class, InitCommand.class,
+            StartCommand.class,
             StopCommand.class, RestartCommand.class, StatusCommand.class, MembersCommand.class, UpgradeCommand.class,
             LogsCommand.class, SubmitCommand.class, TailCommand.class, TrimCommand.class, ObjectsCommand.class,
             RejoinCommand.class,
@@ -125,6 +131,15 @@ public final class SynodCommand implements Runnable {
         if (failure instanceof IOException io) {
             return reportIoFailure(io, err);
         }
+        if (failure instanceof UncheckedIOException unchecked) {
+            return reportIoFailure(unchecked.getCause(), err);
+        }
+        if (failure instanceof Failure || failure instanceof IncompatibleNodeException
+                || failure instanceof LoopUnavailableException) {
+            err.println("synod: " + failure.getMessage());
+            return ExitStatus.FAILED.code();
+        }
+        // Whatever comes here is a defect of this program, and no state of a cluster.
         err.println("synod: " + failure);
         failure.printStackTrace(err);
         return ExitStatus.FAILED.code();

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,17 @@ public record Backup(Path path, BackupNote note) {
         return faults;
     }
 
+    /** Returns the files of the backup by their paths, with their checksums: as the note lists them, or else as they are. */
+    public Map<String, FileSum> files() throws IOException {
+        Map<String, FileSum> files = new TreeMap<>(note.files());
+        for (String file : hasChecksums() ? List.<String>of() : present()) {
+            if (belongs(file)) {
+                files.put(file, FileSum.of(path.resolve(file)));
+            }
+        }
+        return files;
+    }
+
     /** Returns the files that somebody else has put here, which a restore leaves out. */
     public List<String> foreignFiles() throws IOException {
         return present().stream().filter(file -> !belongs(file)).toList();
@@ -100,7 +112,7 @@ public record Backup(Path path, BackupNote note) {
     /** Returns whether another backup has the same note, and the same files byte for byte. */
     boolean isRepeatedBy(Backup other) throws IOException {
         List<String> files = present();
-        if (!note.equals(other.note) || !files.equals(other.present())) {
+        if (!note.shaped(null).equals(other.note.shaped(null)) || !files.equals(other.present())) {
             return false;
         }
         for (String file : files) {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The directory that {@code synod backup} is given. Wherever a backup is killed or loses power, the former one or the new one is there
@@ -129,6 +130,12 @@ public final class BackupDirectory {
 
     private static boolean holdsFiles(Path directory) throws IOException {
         return Disk.tree(directory).stream().anyMatch(file -> !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS));
+    }
+
+    /** Returns the id of the learner that the backup here is of; null if there is no sound backup. */
+    public @Nullable Integer formerLearner() throws IOException {
+        Backup present = Backup.readIfSound(learner);
+        return present == null ? null : present.note().learner();
     }
 
     /** Where the files of the backup that is here are. */

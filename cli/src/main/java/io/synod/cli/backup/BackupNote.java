@@ -20,8 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param continues what a log takes over that begins from the backup: the last instance is certainly there
  * @param first the first instance; 0 if it is not known
  * @param files each file by its path below the learner's directory; empty if they are not listed
+ * @param shape what the cluster consisted of; null if that is not known
  */
-public record BackupNote(String cluster, int learner, Continuation continues, long first, Map<String, FileSum> files) {
+public record BackupNote(String cluster, int learner, Continuation continues, long first, Map<String, FileSum> files,
+        @Nullable Shape shape) {
 
     /** What the note's file is called. */
     static final String FILE = "backup.properties";
@@ -34,6 +36,11 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
     public BackupNote {
         files = Map.copyOf(files);
         files.keySet().forEach(BackupNote::requireInside);
+    }
+
+    /** Makes a note that does not say what the cluster consisted of. */
+    public BackupNote(String cluster, int learner, Continuation continues, long first, Map<String, FileSum> files) {
+        this(cluster, learner, continues, first, files, null);
     }
 
     private static void requireInside(String file) {
@@ -77,7 +84,7 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
                 Integer.parseInt(properties.getProperty("learner", "")),
                 continuation(properties.getProperty("continues"), properties.getProperty("log", ""),
                         properties.getProperty("instance", "")),
-                Long.parseLong(properties.getProperty("first", "0")), files);
+                Long.parseLong(properties.getProperty("first", "0")), files, Shape.read(properties));
     }
 
     private static void requireWhole(String text, @Nullable String format) {
@@ -103,6 +110,9 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
         properties.setProperty("first", Long.toString(first));
         properties.setProperty("instance", Long.toString(continues.instance()));
         files.forEach((path, sum) -> properties.setProperty(LISTED + path, sum.bytes() + " " + sum.sha256()));
+        if (shape != null) {
+            shape.write(properties);
+        }
         StringWriter lines = new StringWriter().append("format=" + FORMAT + "\n");
         properties.store(lines, "Made by synod backup; synod restore reads it.");
         // Operators copy this line, and properties would escape its colons.
@@ -111,12 +121,17 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
 
     /** Returns the same note with what was found out about the first instance. */
     public BackupNote beginningAt(long instance) {
-        return new BackupNote(cluster, learner, continues, instance, files);
+        return new BackupNote(cluster, learner, continues, instance, files, shape);
+    }
+
+    /** Returns the same note with what the cluster consists of. */
+    public BackupNote shaped(@Nullable Shape newShape) {
+        return new BackupNote(cluster, learner, continues, first, files, newShape);
     }
 
     /** Returns the same note for files that nobody has read, whose checksums would vouch for bytes that may be damaged. */
     public BackupNote withoutFiles() {
-        return new BackupNote(cluster, learner, continues, first, Map.of());
+        return new BackupNote(cluster, learner, continues, first, Map.of(), shape);
     }
 
     /** Returns whether this backup goes as far as another: in the same log, or in one that took all of the other's over. */

@@ -1,5 +1,6 @@
 package io.synod.cli.cluster;
 
+import io.synod.cli.keys.RotationProgress;
 import io.synod.protocol.NodeType;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ final class ClusterNotes {
             service.report().complaints().forEach(complaint -> lines.add(service.name() + " " + complaint));
         }
         addUnlessNull(lines, sealing());
+        addUnlessNull(lines, rotation());
         addUnlessNull(lines, trimHeldUp());
         Set<Integer> excluded = excludedLearners();
         excluded.forEach(learner -> lines.add("acceptors trim without " + learnerNamed(learner) + " until it is back"));
@@ -61,6 +63,18 @@ final class ClusterNotes {
         return senders.firstKey() == 0
                 ? "datagrams are in plain text; ./synod up makes a key when none of the cluster runs"
                 : "datagrams are sealed with " + keyName(senders.firstKey());
+    }
+
+    /** Says how far a rotation of the keys is, and of whom that is not known; null if none is under way. */
+    private @Nullable String rotation() {
+        String progress = RotationProgress.of(services.stream().filter(service -> service.key() > 0)
+                .map(service -> new RotationProgress.Keys(service.report().name(), service.key(),
+                        service.acceptedKeys()))
+                .toList());
+        List<String> unknown =
+                services.stream().filter(service -> service.key() < 0).map(service -> service.report().name()).toList();
+        return progress == null || unknown.isEmpty() ? progress
+                : progress + "; the keys of " + String.join(", ", unknown) + " are not known";
     }
 
     private static String keyName(int id) {

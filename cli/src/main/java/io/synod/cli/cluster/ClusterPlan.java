@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -249,6 +250,23 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
                 storage == null || storage.equals("memory"),
                 file.property(KEY_FILE) != null, file.continuation(),
                 free(file));
+    }
+
+    /** Returns a sealed and durable plan of some members, with the usual times. As with {@code up}, a lone replica 0 serves clients itself. */
+    static ClusterPlan of(String name, Set<ServiceName> members, Quorums quorums, int portOffset) {
+        ToIntFunction<NodeType> count = type -> members.stream().filter(member -> member.type() == type)
+                .mapToInt(member -> member.id() + 1).max().orElse(0);
+        Set<ServiceName> free = new TreeSet<>();
+        for (NodeType type : ServiceName.TYPES) {
+            IntStream.range(0, count.applyAsInt(type)).mapToObj(id -> new ServiceName(type, id))
+                    .filter(service -> !members.contains(service)).forEach(free::add);
+        }
+        if (count.applyAsInt(NodeType.REPLICA) == 1) {
+            free.add(CLIENT_SERVICE);
+        }
+        return new ClusterPlan(name, count.applyAsInt(NodeType.ACCEPTOR), count.applyAsInt(NodeType.PROPOSER),
+                count.applyAsInt(NodeType.LEARNER), count.applyAsInt(NodeType.REPLICA), portOffset, null, quorums,
+                ClusterTiming.USUAL, false, true, null, free);
     }
 
     private static Set<ServiceName> free(ClusterFile file) {

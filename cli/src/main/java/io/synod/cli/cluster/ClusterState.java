@@ -2,11 +2,13 @@ package io.synod.cli.cluster;
 
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Roster;
+import io.synod.cli.shared.Sighting;
 import io.synod.cli.shared.TextTable;
-import io.synod.cluster.ClusterFile;
 import io.synod.health.ClusterReport;
 import io.synod.health.ServiceReport;
 import io.synod.health.Survey;
+import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
 import io.synod.udp.PeerAddress;
@@ -65,15 +67,39 @@ record ClusterState(List<ServiceState> services, Quorums quorums, List<ServiceNa
         return of(services, plan.quorums());
     }
 
-    /** Asks all processes that a file names, wherever they run. */
-    static ClusterState read(ClusterFile cluster, LocalServices http) {
-        Map<ServiceName, PeerAddress> addresses = new TreeMap<>();
-        cluster.addresses().addresses().keySet()
-                .forEach(node -> addresses.put(new ServiceName(node.type(), node.id()), cluster.http(node)));
-        Iterator<Survey.Answer<JsonNode>> answers = http.survey(List.copyOf(addresses.values())).iterator();
-        List<ServiceState> services = new ArrayList<>();
-        addresses.keySet().forEach(name -> services.add(ServiceState.elsewhere(name, answers.next())));
-        return of(services, cluster.quorums());
+    /** Describes the present members of a cluster, wherever they run. */
+    static ClusterState ofMembers(Roster roster) {
+        return new ClusterState(roster.members().stream().map(ClusterState::of).toList(), roster.quorums(), List.of());
+    }
+
+    /** Describes the present members of a cluster, wherever they run, and asks its client-services. */
+    static ClusterState read(Roster roster, LocalServices http) {
+        List<ServiceState> services = new ArrayList<>(ofMembers(roster).services);
+        List<PeerAddress> clients = roster.clientServices();
+        List<Survey.Answer<JsonNode>> answers = http.survey(clients);
+        for (int place = 0; place < clients.size(); place++) {
+            services.add(ServiceState.clientService(place, clients.get(place), answers.get(place)));
+        }
+        return new ClusterState(services, roster.quorums(),
+                roster.others().stream().filter(Sighting::hasView).map(other -> ServiceName.of(other.node())).toList());
+    }
+
+    private static ServiceState of(Sighting member) {
+        return ServiceState.elsewhere(ServiceName.of(member.node()), member.answer());
+    }
+
+    /** Returns whether members were added that are not among these processes, because they were started elsewhere. */
+    boolean lacksMembers() {
+        long members = services.stream().filter(service -> service.name().type() != NodeType.CLIENT).count();
+        return services.stream().anyMatch(service -> service.membership() > 1 && service.memberCount() > members);
+    }
+
+    /** Returns this state with the members of a roster that it lacks. */
+    ClusterState withMembersOf(Roster roster) {
+        Map<ServiceName, ServiceState> all = new TreeMap<>();
+        roster.members().stream().map(ClusterState::of).forEach(member -> all.put(member.name(), member));
+        services.forEach(service -> all.put(service.name(), service));
+        return new ClusterState(List.copyOf(all.values()), quorums, former);
     }
 
     /** Returns what the members say of their health. */
@@ -113,9 +139,13 @@ record ClusterState(List<ServiceState> services, Quorums quorums, List<ServiceNa
     /** What should be said beside the table, a sentence each. */
     List<String> notes() {
         List<String> notes = new ArrayList<>(new ClusterNotes(services).lines());
-        former.forEach(service -> notes.add(service + " is no member of the cluster: ./synod stop " + service.type()
-                + " "
-                + service.id() + " ends it, ./synod members add " + service.type() + " " + service.id() + " adds it"));
+        boolean elsewhere = services.stream().allMatch(ServiceState::isElsewhere);
+        for (ServiceName service : former) {
+            String named = service.type() + " " + service.id();
+            notes.add(service + " is no member of the cluster: "
+                    + (elsewhere ? "switch it off, or add it by ./synod members add " + named + " HOST:PORT"
+                            : "./synod stop " + named + " ends it, ./synod members add " + named + " adds it"));
+        }
         return notes;
     }
 

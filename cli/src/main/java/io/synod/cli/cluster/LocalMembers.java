@@ -77,10 +77,7 @@ final class LocalMembers {
     /** Takes a process out of the members, and ends it when it may go. */
     JsonNode remove(ServiceName service, @Nullable Integer phase1, @Nullable Integer phase2) {
         ClusterPlan plan = data.requirePlan();
-        if (plan.isTrimmer(service)) {
-            throw new CommandFailure(ExitStatus.REFUSED, service + " is the only one that asks for trims: "
-                    + "./synod stop, then ./synod up --trimmer with another");
-        }
+        requireNoTrimmer(plan, service);
         Map<String, @Nullable Object> request = new HashMap<>();
         request.put("remove", nodeOf(service));
         request.put("phase1", phase1);
@@ -89,13 +86,61 @@ final class LocalMembers {
         boolean left = plan.services().contains(service)
                 && !MembersCalls.isMember(calls.look(), nodeOf(service).toString());
         // Where a command was interrupted the rest is still to do.
-        JsonNode members = left ? calls.awaitComplete() : calls.change(request);
+        return end(plan, service, left ? calls.awaitComplete() : calls.change(request));
+    }
+
+    /** Ends a process that is no member any more, and takes it out of the plan. */
+    private JsonNode end(ClusterPlan plan, ServiceName service, JsonNode members) {
         LocalCluster.stop(data, List.of(service));
         if (service.type().hosts(RoleType.ACCEPTOR)) {
             data.retire(service, members.path("number").asInt(0));
         }
         data.change(plan.changed(service, false, quorums(members)));
         return members;
+    }
+
+    /** Starts a process under the next id, puts it in the place of a member, and ends that one. */
+    JsonNode replace(ServiceName former, @Nullable Integer phase1, @Nullable Integer phase2) {
+        ClusterPlan plan = data.requirePlan();
+        requireType(plan, former.type());
+        requireNoTrimmer(plan, former);
+        MembersCalls calls = calls();
+        JsonNode before = calls.awaitComplete();
+        if (!plan.services().contains(former)) {
+            throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: " + former + " is no member here");
+        }
+        if (!MembersCalls.isMember(before, nodeOf(former).toString())) {
+            // Where a command was interrupted the rest is still to do.
+            return remove(former, phase1, phase2);
+        }
+        ServiceName next = plan.services().stream()
+                .filter(service -> service.type() == former.type()
+                        && !MembersCalls.isMember(before, nodeOf(service).toString()))
+                .findFirst().orElse(new ServiceName(former.type(), plan.count(former.type())));
+        ClusterPlan both = plan.services().contains(next) ? plan : plan.changed(next, true, roomy(plan, next));
+        data.change(both);
+        JsonNode members;
+        try {
+            if (data.living(next) == null) {
+                StartUp.prepare(data, both, progress, deadline.toSeconds()).startMissing(List.of(next));
+            }
+            members = new Replacing(calls(), progress, phase1, phase2).replace(nodeOf(former), nodeOf(next),
+                    LocalServices.here(both.udpPort(next)));
+        } catch (CommandFailure e) {
+            if (e.status() != ExitStatus.UNKNOWN && !MembersCalls.isMember(calls.look(), nodeOf(next).toString())) {
+                LocalCluster.stop(data, List.of(next));
+                data.change(plan);
+            }
+            throw e;
+        }
+        return end(both, former, members);
+    }
+
+    private static void requireNoTrimmer(ClusterPlan plan, ServiceName service) {
+        if (plan.isTrimmer(service)) {
+            throw new CommandFailure(ExitStatus.REFUSED, service + " is the only one that asks for trims: "
+                    + "./synod stop, then ./synod up --trimmer with another");
+        }
     }
 
     private MembersCalls calls() {

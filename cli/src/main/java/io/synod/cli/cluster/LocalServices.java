@@ -3,6 +3,8 @@ package io.synod.cli.cluster;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Rest;
+import io.synod.cli.shared.Roster;
+import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ServiceCalls;
 import io.synod.health.Survey;
 import io.synod.udp.PeerAddress;
@@ -72,13 +74,28 @@ final class LocalServices {
             throw LocalCluster.interrupted();
         }
         for (int i = 0; i < answers.size(); i++) {
-            if (answers.get(i).wantsToken()) {
-                throw new CommandFailure(ExitStatus.REFUSED, "the service at " + services.get(i) + " asks for "
-                        + (answers.get(i).status() == FORBIDDEN ? "another" : "a") + " token; "
-                        + ServiceCalls.TOKEN_FILE + " names the file with one of the role reader");
-            }
+            requireToken(services.get(i), answers.get(i));
         }
         return answers;
+    }
+
+    /**
+     * Finds the present members of a cluster, and asks each for its view.
+     *
+     * @throws CommandFailure if a member asks for another token, or if only a cluster of another name answers
+     */
+    Roster roster(ClusterFile cluster) {
+        Roster roster = Roster.survey(cluster, calls, wait);
+        roster.members().forEach(member -> requireToken(member.http(), member.answer()));
+        return roster.isOfAnotherCluster() ? roster.requireReached() : roster;
+    }
+
+    private static void requireToken(PeerAddress service, Survey.Answer<JsonNode> answer) {
+        if (answer.wantsToken()) {
+            throw new CommandFailure(ExitStatus.REFUSED, "the service at " + service + " asks for "
+                    + (answer.status() == FORBIDDEN ? "another" : "a") + " token; " + ServiceCalls.TOKEN_FILE
+                    + " names the file with one of the role reader");
+        }
     }
 
     /** Returns the view of the service at a port; null if it gives none. It fails as {@link #survey} does. */

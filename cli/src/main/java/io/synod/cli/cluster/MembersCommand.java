@@ -6,14 +6,21 @@ import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.MembersCalls;
 import io.synod.cli.shared.OutputFormat;
+import io.synod.cli.shared.Roster;
 import io.synod.cli.shared.TextTable;
+import io.synod.cli.site.Site;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.Ranges;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
+import io.synod.udp.PeerAddress;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +31,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code synod members}: who belongs to a cluster, and changes of it while it runs. */
 @Command(name = "members", description = {
@@ -31,13 +39,19 @@ import tools.jackson.databind.JsonNode;
         "\"add ROLE ID\" starts a process here and adds it; with HOST:PORT it adds one that you started. An acceptor that is added "
                 + "has an empty directory.",
         "\"remove ROLE ID\" ends it when it may go; one that runs elsewhere may be switched off when the command returns.",
-        "\"move ROLE ID HOST:PORT\" says where a member is now."
+        "\"move ROLE ID HOST:PORT\" says where a member is now.",
+        "\"replace ROLE ID\" starts a process here and puts it in the place of that member, dead or alive; with HOST:PORT it takes "
+                + "one that you started, and HOST is enough after synod init --add."
 })
 public final class MembersCommand implements Callable<Integer> {
 
+    private static final List<String> ROLES = List.of("acceptor", "proposer", "learner");
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
+    private static final int PORT_MAX = 65_535;
+
     /** What is done about a member. */
     enum Action {
-        add, remove, move
+        add, remove, move, replace
     }
 
     @Mixin
@@ -75,20 +89,23 @@ public final class MembersCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
-        JsonNode members = action == null ? calls(progress).look() : change(action, progress);
+        ClusterFile file = cluster.read();
+        MembersCalls calls = new MembersCalls(file, cluster.calls(file), deadline, progress::state);
+        JsonNode members = action == null ? calls.look() : change(action, calls, progress);
+        // The file of a cluster on this host has just been changed with the members.
+        Roster roster = cluster.isElsewhere() ? calls.roster() : Roster.find(cluster.read(), cluster.calls(file));
         progress.clear();
-        print(members);
+        Path elsewhere = cluster.file();
+        if (action != null && elsewhere != null) {
+            Site.follow(elsewhere, roster, progress::line);
+        }
+        print(withAddresses(members, roster));
         return ExitStatus.OK.code();
     }
 
-    private MembersCalls calls(Progress progress) {
-        ClusterFile file = cluster.read();
-        return new MembersCalls(file, cluster.calls(file), deadline, progress::state);
-    }
-
-    private JsonNode change(Action what, Progress progress) {
+    private JsonNode change(Action what, MembersCalls calls, Progress progress) throws IOException {
         NodeType role = type;
         Integer number = id;
         String where = address;
@@ -104,18 +121,73 @@ public final class MembersCommand implements Callable<Integer> {
         if (!cluster.isElsewhere() && where == null) {
             LocalMembers local =
                     new LocalMembers(DataDirectory.of(cluster.directory()), cluster.tokenFile(), progress, deadline);
-            return what == Action.add ? local.add(service, phase1, phase2) : local.remove(service, phase1, phase2);
+            return what == Action.add ? local.add(service, phase1, phase2)
+                    : what == Action.replace ? local.replace(service, phase1, phase2)
+                            : local.remove(service, phase1, phase2);
         }
-        if (what == Action.add && where == null) {
-            throw new CommandFailure(ExitStatus.USAGE,
-                    "add takes the HOST:PORT of the datagrams of " + service + ", which you have started there");
+        if (what != Action.remove && where == null) {
+            throw new CommandFailure(ExitStatus.USAGE, what + " takes the HOST:PORT of the datagrams of "
+                    + (what == Action.add ? service : "the new " + role) + ", which you have started there");
+        }
+        if (what == Action.replace && where != null) {
+            PeerAddress udp = successor(where);
+            NodeId next = Replacing.identify(udp, role, new LocalServices(cluster.calls(cluster.read()), ANSWER_MAX),
+                    deadline, progress);
+            return new Replacing(calls, progress, phase1, phase2).replace(NodeId.of(role, number), next, udp);
         }
         Map<String, @Nullable Object> request = new HashMap<>();
         String node = NodeId.of(role, number).toString();
         request.put(what == Action.remove ? "remove" : "put", where == null ? node : node + "=" + where);
         request.put("phase1", phase1);
         request.put("phase2", phase2);
-        return calls(progress).change(request);
+        return calls.change(request);
+    }
+
+    /** Reads the address of a new member. A host alone is looked up among the folders that {@code synod init} has written. */
+    private PeerAddress successor(String text) throws IOException {
+        Path file = cluster.file();
+        Site site = file == null ? null : Site.of(file);
+        PeerAddress known = site == null ? null : site.addressOf(text);
+        try {
+            PeerAddress udp = known != null ? known : PeerAddress.parse(text);
+            Ranges.within("PORT", udp.port(), 1, PORT_MAX - NodeType.HTTP_ABOVE_UDP);
+            return udp;
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(ExitStatus.USAGE,
+                    e.getMessage() + ", and no host that synod init --add has written a folder for", e);
+        }
+    }
+
+    /** The log names no address for a member that formed it, so that comes from the members' own lists. */
+    private static JsonNode withAddresses(JsonNode members, Roster roster) {
+        for (String role : ROLES) {
+            for (JsonNode member : members.path(role + "s")) {
+                if (member instanceof ObjectNode named && !member.path("address").isString()) {
+                    roster.members().stream()
+                            .filter(one -> one.node().toString().equals(member.path("node").asString("")))
+                            .forEach(one -> named.put("address", roster.innerAddress(one).toString()));
+                }
+            }
+        }
+        return members;
+    }
+
+    /** Returns a row for each node. A replica is in the list of each role. */
+    private static TextTable table(JsonNode members) {
+        Map<String, JsonNode> nodes = new LinkedHashMap<>();
+        Map<String, String> roles = new HashMap<>();
+        for (String role : ROLES) {
+            for (JsonNode member : members.path(role + "s")) {
+                String node = member.path("node").asString("");
+                boolean leads = role.equals("proposer") && node.endsWith("-" + members.path("leader").asInt(-1));
+                nodes.putIfAbsent(node, member);
+                roles.merge(node, leads ? "proposer (leads)" : role, (first, next) -> first + ", " + next);
+            }
+        }
+        TextTable table = new TextTable("NODE", "ADDRESS", "STORE", "ROLE");
+        nodes.forEach((node, member) -> table.row(node, member.path("address").asString("-"),
+                member.path("storageId").asString("-"), roles.getOrDefault(node, "")));
+        return table;
     }
 
     private void print(JsonNode members) {
@@ -125,12 +197,7 @@ public final class MembersCommand implements Callable<Integer> {
             out.flush();
             return;
         }
-        TextTable table = new TextTable("NODE", "ADDRESS", "STORE");
-        for (String role : new String[] {"acceptors", "proposers", "learners"}) {
-            members.path(role).forEach(member -> table.row(member.path("node").asString(""),
-                    member.path("address").asString("as configured"), member.path("storageId").asString("-")));
-        }
-        table.print(out);
+        table(members).print(out);
         JsonNode quorums = members.path("quorums");
         out.println("membership " + members.path("number").asInt(0) + ", from instance "
                 + members.path("start").asLong(1)

@@ -1,8 +1,12 @@
 package io.synod.cli.cluster;
 
+import io.synod.cli.shared.ClusterOption;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Roster;
+import io.synod.cli.shared.Sighting;
+import io.synod.cli.site.Site;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
@@ -12,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -24,7 +29,8 @@ import picocli.CommandLine.Spec;
 @Command(name = "recover", description = {
         "Begins a new log from what the learners have, when too many acceptors are lost.",
         "Without --yes it only says what would be kept. It refuses while a learner that is down, or an acceptor, may hold more. "
-                + "Nothing is deleted: what the new log leaves out stays under another name."
+                + "Nothing is deleted: what the new log leaves out stays under another name.",
+        "With --cluster the services that answer start again in the new log, and a member that is lost and silent is left out of it."
 })
 public final class RecoverCommand implements Callable<Integer> {
 
@@ -36,6 +42,9 @@ public final class RecoverCommand implements Callable<Integer> {
 
     @Mixin
     private final DataOption data = new DataOption();
+
+    @Mixin
+    private final Elsewhere elsewhere = new Elsewhere();
 
     @Option(names = "--lost", paramLabel = "ID", split = ",",
             description = "acceptors that are down and lost their data")
@@ -57,6 +66,90 @@ public final class RecoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        Continuation continuation = elsewhere.isGiven(spec, List.of("--data"), List.of("--token-file"))
+                ? recoverElsewhere(progress)
+                : recoverHere(progress);
+        sayContinued(continuation, progress);
+        return ExitStatus.OK.code();
+    }
+
+    /** Tells the operator where a new log has begun. */
+    static void sayContinued(Continuation continuation, Progress progress) {
+        progress.line("The log continues after instance " + continuation.instance() + " (paxos.cluster.continues="
+                + continuation + ").");
+        progress.line("It begins at the oldest protocol level, for older clients; 'synod upgrade' raises that.");
+    }
+
+    private Continuation recoverElsewhere(Progress progress) throws IOException {
+        Roster first = elsewhere.roster();
+        Remains found = remains(first);
+        if (found.state().report().takesValues()) {
+            throw new CommandFailure(ExitStatus.REFUSED, ClusterOption.hint(
+                    "the cluster takes values, so it needs no new log: ./synod status says what to do",
+                    elsewhere.file()));
+        }
+        found.requireRecoverable();
+        requireYes(found, leftOut(first));
+        Remains remains = atRest(() -> remains(elsewhere.roster()));
+        requireConsent(remains);
+        Roster roster = elsewhere.roster();
+        if (!leftOut(roster).equals(leftOut(first))) {
+            throw new CommandFailure(ExitStatus.REFUSED,
+                    "nothing was done, since a member has started or ended meanwhile: run this command again");
+        }
+        List<Sighting> members = roster.members().stream().filter(RecoverCommand::stays).toList();
+        for (RoleType role : List.of(RoleType.ACCEPTOR, RoleType.PROPOSER)) {
+            if (roster.with(role).stream().noneMatch(Sighting::hasView)) {
+                throw new CommandFailure(ExitStatus.UNREACHABLE, "nothing was done, since no "
+                        + role.name().toLowerCase(Locale.ROOT)
+                        + " answers: start one, on an empty directory if need be");
+            }
+        }
+        remains.account().forEach(progress::line);
+        leftOut(roster).forEach(progress::line);
+        Continuation continuation = remains.continuation(roster.continuation());
+        Roster now = new DistantNewLog(roster, members, continuation, elsewhere.calls(), progress)
+                .fromLearners(lostLearners);
+        Site.follow(elsewhere.file(), now, progress::line);
+        ClusterState.ofMembers(now).print(spec.commandLine().getOut());
+        return continuation;
+    }
+
+    /** An acceptor that forms a log has never voted, as after a run of this command that was interrupted. */
+    private Remains remains(Roster roster) {
+        ClusterState state = ClusterState.ofMembers(roster);
+        List<Integer> empty = new ArrayList<>(lost);
+        state.with(RoleType.ACCEPTOR).stream().filter(acceptor -> acceptor.report().isForming())
+                .forEach(acceptor -> empty.add(acceptor.name().id()));
+        return new Remains(state, empty, lostLearners, _ -> true);
+    }
+
+    /** All acceptors must answer to form a log. A proposer has nothing to lose, and follows the new log when it is back. */
+    private static boolean stays(Sighting member) {
+        return member.hasView() || member.node().type() == NodeType.PROPOSER;
+    }
+
+    private static List<String> leftOut(Roster roster) {
+        return roster.members().stream().filter(member -> !stays(member))
+                .map(member -> "left out of the new log, since it does not answer: " + member.node()
+                        + "; synod members add brings another")
+                .toList();
+    }
+
+    /** @param more what else the operator should know before consenting, a line each */
+    private void requireYes(Remains found, List<String> more) {
+        if (!yes) {
+            found.account().forEach(spec.commandLine().getOut()::println);
+            more.forEach(spec.commandLine().getOut()::println);
+            spec.commandLine().getOut().flush();
+            throw new CommandFailure(ExitStatus.REFUSED, "nothing was done; "
+                    + (found.hasSurplus() ? "--give-up --yes" : "--yes") + " does it, and there is no way back");
+        }
+        requireConsent(found);
+    }
+
+    private Continuation recoverHere(Progress progress) throws IOException {
         DataDirectory directory = data.directory();
         ClusterPlan plan = directory.requirePlan();
         if (plan.memory()) {
@@ -69,16 +162,9 @@ public final class RecoverCommand implements Callable<Integer> {
                 learner -> Files.exists(directory.learnerDirectory(learner).resolve("store")));
         Remains found = look.get();
         found.requireRecoverable();
-        if (!yes) {
-            found.account().forEach(spec.commandLine().getOut()::println);
-            spec.commandLine().getOut().flush();
-            throw new CommandFailure(ExitStatus.REFUSED, "nothing was done; "
-                    + (found.hasSurplus() ? "--give-up --yes" : "--yes") + " does it, and there is no way back");
-        }
-        requireConsent(found);
+        requireYes(found, List.of());
         Remains remains = settled(directory, plan, look);
         Continuation continuation = remains.continuation(plan.continuation());
-        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
         remains.account().forEach(progress::line);
         LocalCluster.stop(directory, directory.started());
         moveAway(directory, plan, continuation, progress);
@@ -88,10 +174,7 @@ public final class RecoverCommand implements Callable<Integer> {
         disk.syncParent(directory.planFile());
         StartUp.prepare(directory, next, progress, START_SECONDS_MAX).startAll();
         UpCommand.print(directory, next, spec.commandLine().getOut());
-        progress.line("The log continues after instance " + continuation.instance() + " (paxos.cluster.continues="
-                + continuation + ").");
-        progress.line("It begins at the oldest protocol level, for older clients; 'synod upgrade' raises that.");
-        return ExitStatus.OK.code();
+        return continuation;
     }
 
     private void requireConsent(Remains remains) {

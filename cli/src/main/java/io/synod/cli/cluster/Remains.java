@@ -54,13 +54,15 @@ record Remains(ClusterState state, List<Integer> lostAcceptors, List<Integer> lo
         List<ServiceState> unheard = claimed.stream().filter(acceptor -> accepted(acceptor) < 0).toList();
         if (!unheard.isEmpty()) {
             throw new CommandFailure(ExitStatus.REFUSED, absent(unheard)
-                    + ", and may have what was decided: ./synod up starts what is down; --lost " + ids(unheard)
+                    + ", and may have what was decided: "
+                    + (unheard.getFirst().isElsewhere() ? "start what is down" : "./synod up starts what is down")
+                    + "; --lost " + ids(unheard)
                     + " says that the data is lost");
         }
         long left = claimed.stream().filter(acceptor -> !acceptor.report().hasLostData()).count();
         if (left >= state.report().neededToGoOn()) {
             throw new CommandFailure(ExitStatus.REFUSED, left + " of " + acceptors.size()
-                    + " acceptors have what was decided, which is enough: ./synod status says what to do");
+                    + " acceptors have what was decided, which is enough: 'synod status' says what to do");
         }
     }
 
@@ -69,7 +71,7 @@ record Remains(ClusterState state, List<Integer> lostAcceptors, List<Integer> lo
             List<ServiceState> unheard = unheardLearners();
             throw new CommandFailure(ExitStatus.UNREACHABLE, unheard.isEmpty()
                     ? "no learner that is left has any of the log: only a backup helps (synod restore)"
-                    : "no learner says what it has, and " + absent(unheard) + ": run " + restarts(unheard)
+                    : "no learner says what it has, and " + absent(unheard) + ": " + restarts(unheard)
                             + " first; without any learner, only a backup helps (synod restore)");
         }
     }
@@ -78,7 +80,7 @@ record Remains(ClusterState state, List<Integer> lostAcceptors, List<Integer> lo
         List<ServiceState> unheard = unheardLearners();
         if (!unheard.isEmpty()) {
             throw new CommandFailure(ExitStatus.REFUSED, absent(unheard)
-                    + ", and may have more of the log than the learners that answer: run " + restarts(unheard)
+                    + ", and may have more of the log than the learners that answer: " + restarts(unheard)
                     + " first; --lost-learners " + ids(unheard) + " gives that up");
         }
     }
@@ -89,7 +91,11 @@ record Remains(ClusterState state, List<Integer> lostAcceptors, List<Integer> lo
 
     /** The advice is not "up", which would wait for a leader that cannot come without a quorum. */
     private static String restarts(List<ServiceState> services) {
-        return services.stream().map(service -> "./synod restart " + service.name().type() + " " + service.name().id())
+        if (services.getFirst().isElsewhere()) {
+            return "start what is down";
+        }
+        return "run " + services.stream()
+                .map(service -> "./synod restart " + service.name().type() + " " + service.name().id())
                 .collect(Collectors.joining(" and "));
     }
 

@@ -2,13 +2,19 @@ package io.synod.cli.cluster;
 
 import io.synod.cli.backup.Backup;
 import io.synod.cli.backup.BackupNote;
+import io.synod.cli.backup.Shape;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Disk;
 import io.synod.protocol.NodeType;
+import io.synod.protocol.Quorums;
+import io.synod.protocol.RoleType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * or not at all, and only after their plan, so a kill leaves either no cluster or one that {@code synod up} starts.
  */
 final class Restoration implements AutoCloseable {
+
+    private static final int USUAL_ACCEPTORS = 3;
 
     private final DataDirectory target;
     private final Consumer<String> say;
@@ -35,14 +43,41 @@ final class Restoration implements AutoCloseable {
     }
 
     /**
+     * Returns the plan of a cluster of the shape that a backup was made of. Members keep their ids, since the store is bound to one.
+     *
+     * @param acceptors how many acceptors there are to be as processes of their own; null for the acceptors or replicas of the backup
+     */
+    static ClusterPlan plan(BackupNote note, @Nullable Integer acceptors, int portOffset) {
+        Shape shape = note.shape();
+        Set<ServiceName> members = new TreeSet<>();
+        if (shape != null) {
+            shape.members().forEach(node -> members.add(ServiceName.of(node)));
+        }
+        Quorums quorums;
+        if (shape != null && acceptors == null) {
+            quorums = shape.quorums();
+        } else {
+            quorums = ClusterPlan.quorums(acceptors == null ? USUAL_ACCEPTORS : acceptors, null, null);
+            members.removeIf(member -> member.type().hosts(RoleType.ACCEPTOR));
+            if (members.isEmpty()) {
+                members.add(new ServiceName(NodeType.PROPOSER, 0));
+                members.add(new ServiceName(NodeType.LEARNER, note.learner()));
+            }
+            IntStream.range(0, quorums.acceptors()).forEach(id -> members.add(new ServiceName(NodeType.ACCEPTOR, id)));
+        }
+        return ClusterPlan.of(note.cluster(), members, quorums, portOffset);
+    }
+
+    /**
      * Copies a backup, and checks the copy.
      *
+     * @param type whether a learner or a replica is to start on the copy
      * @return the backup's note, with the first instance
      * @throws CommandFailure if it is damaged
      */
-    BackupNote copy(Backup backup, String called) throws IOException {
+    BackupNote copy(Backup backup, NodeType type, String called) throws IOException {
         disk.deleteTree(forming);
-        Path learner = target.learnerDirectory(new ServiceName(NodeType.LEARNER, backup.note().learner()));
+        Path learner = target.learnerDirectory(new ServiceName(type, backup.note().learner()));
         Backup copy = backup.copyTo(Files.createDirectories(forming.resolve(target.stores().relativize(learner))));
         BackupNote note = BackupCheck.requireWhole(copy, called);
         disk.syncTree(forming);

@@ -1,5 +1,6 @@
 package io.synod.cli.cluster;
 
+import io.synod.cli.backup.Backup;
 import io.synod.cli.backup.BackupDirectory;
 import io.synod.cli.backup.BackupNote;
 import io.synod.cli.shared.CommandFailure;
@@ -7,11 +8,17 @@ import io.synod.cli.shared.CommandLock;
 import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
+import io.synod.cli.shared.Roster;
+import io.synod.cli.shared.Sighting;
+import io.synod.cli.site.Site;
 import io.synod.cluster.Ranges;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +32,10 @@ import picocli.CommandLine.Spec;
 /** {@code synod restore}: starts a new cluster whose log continues from a backup. */
 @Command(name = "restore", description = {
         "Starts a new cluster whose log continues from a backup.",
-        "Instances, values, idempotency keys, checkpoints and the positions of applications stay."
+        "Instances, values, idempotency keys, checkpoints and the positions of applications stay.",
+        "The cluster has the members and quorums that it had at the backup.",
+        "With --cluster the services that run there take the backup and start again in a new log. What they held stays under "
+                + "another name."
 })
 public final class RestoreCommand implements Callable<Integer> {
 
@@ -41,9 +51,15 @@ public final class RestoreCommand implements Callable<Integer> {
     @Mixin
     private final DataOption data = new DataOption();
 
-    @Option(names = "--acceptors", paramLabel = "N", defaultValue = "3",
-            description = "how many acceptors (default: 3)")
-    private int acceptors;
+    @Mixin
+    private final Elsewhere elsewhere = new Elsewhere();
+
+    @Option(names = "--yes", description = "with --cluster: go ahead though the cluster holds values")
+    private boolean yes;
+
+    @Option(names = "--acceptors", paramLabel = "N",
+            description = "so many acceptors as processes of their own (default: the members at the backup)")
+    private @Nullable Integer acceptors;
 
     @Option(names = "--port-offset", paramLabel = "N", description = "added to every port (default: 0)")
     private int portOffset;
@@ -56,6 +72,11 @@ public final class RestoreCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
         BackupDirectory directory = new BackupDirectory(backup, new Disk(), progress::line);
+        if (elsewhere.isGiven(spec, List.of("--data", "--acceptors", "--port-offset"),
+                List.of("--token-file", "--yes"))) {
+            restoreElsewhere(directory, progress);
+            return ExitStatus.OK.code();
+        }
         DataDirectory target = data.directory();
         try (CommandLock _ = directory.lockToRead()) {
             ClusterPlan plan = plan(directory.read().note());
@@ -76,25 +97,64 @@ public final class RestoreCommand implements Callable<Integer> {
                 OnSignal _ = OnSignal.undo(restoration::close)) {
             ClusterPlan plan;
             try (CommandLock _ = directory.lockToRead()) {
-                plan = plan(restoration.copy(directory.read(), "the backup in " + backup));
+                Backup source = directory.read();
+                NodeType type = plan(source.note()).replicas() > 0 ? NodeType.REPLICA : NodeType.LEARNER;
+                plan = plan(restoration.copy(source, type, "the backup in " + backup));
             }
             restoration.place(plan);
             StartUp.prepare(target, plan, progress, START_SECONDS_MAX).startAll();
             restoration.succeed();
             UpCommand.print(target, plan, spec.commandLine().getOut());
-            Continuation continuation = Objects.requireNonNull(plan.continuation());
-            progress.line("The log continues after instance " + continuation.instance() + " (paxos.cluster.continues="
-                    + continuation + ").");
-            progress.line("It begins at the oldest protocol level, for older clients; 'synod upgrade' raises that.");
+            RecoverCommand.sayContinued(Objects.requireNonNull(plan.continuation()), progress);
         }
     }
 
-    private ClusterPlan plan(BackupNote note) {
+    private void restoreElsewhere(BackupDirectory directory, Progress progress) throws IOException {
+        try (CommandLock _ = directory.lockToRead()) {
+            Backup source = directory.read();
+            BackupNote note = BackupCheck.requireWhole(source, "the backup in " + backup);
+            Continuation continuation = continuation(note);
+            Roster roster = elsewhere.roster();
+            requireRestorable(roster, note);
+            Roster now = new DistantNewLog(roster, roster.members(), continuation, elsewhere.calls(), progress)
+                    .fromBackup(source);
+            Site.follow(elsewhere.file(), now, progress::line);
+            ClusterState.ofMembers(now).print(spec.commandLine().getOut());
+            RecoverCommand.sayContinued(continuation, progress);
+        }
+    }
+
+    private void requireRestorable(Roster roster, BackupNote note) {
+        if (!note.cluster().equals(roster.name())) {
+            throw new CommandFailure(ExitStatus.REFUSED, "nothing was done: the backup is of the cluster '"
+                    + note.cluster() + "', and this one is called '" + roster.name() + "'");
+        }
+        for (Sighting member : roster.members()) {
+            if (!member.hasView()) {
+                throw new CommandFailure(ExitStatus.UNREACHABLE, "nothing was done: " + member.node() + " at "
+                        + member.http() + " " + member.answer().problem()
+                        + ". Start it, on an empty directory if need be, or restore into a new cluster of the same name");
+            }
+        }
+        for (ServiceState learner : ClusterState.ofMembers(roster).with(RoleType.LEARNER)) {
+            // A learner that does not say what it has may have anything.
+            if (!yes && (learner.values() > 0 || learner.delivered() < 0)) {
+                throw new CommandFailure(ExitStatus.REFUSED, "nothing was done: " + learner.name()
+                        + " holds values, and the backup has " + note.extent()
+                        + "; --yes puts the backup in their place");
+            }
+        }
+    }
+
+    private Continuation continuation(BackupNote note) {
         Continuation all = note.continues();
         long last = at == null ? all.instance()
                 : Ranges.within("--at", at, Math.max(1, note.first() - 1), all.instance());
-        return new ClusterPlan(note.cluster(), acceptors, 1, note.learner() + 1, 0, portOffset, null, false)
-                .continuing(note.cluster(), new Continuation(all.log(), last, all.earlier()));
+        return new Continuation(all.log(), last, all.earlier());
+    }
+
+    private ClusterPlan plan(BackupNote note) {
+        return Restoration.plan(note, acceptors, portOffset).continuing(note.cluster(), continuation(note));
     }
 
     private static void requireNoCluster(DataDirectory target) {

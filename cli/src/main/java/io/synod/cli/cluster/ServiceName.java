@@ -1,5 +1,6 @@
 package io.synod.cli.cluster;
 
+import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +14,11 @@ public record ServiceName(NodeType type, int id) implements Comparable<ServiceNa
 
     private static final Comparator<ServiceName> ORDER =
             Comparator.<ServiceName>comparingInt(name -> TYPES.indexOf(name.type)).thenComparingInt(ServiceName::id);
+
+    /** Names the process of a member. */
+    static ServiceName of(NodeId node) {
+        return new ServiceName(node.type(), node.id());
+    }
 
     @Override
     public int compareTo(ServiceName other) {

@@ -7,6 +7,7 @@ import io.synod.health.Survey;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
+import io.synod.udp.PeerAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -51,13 +52,25 @@ record ServiceState(ServiceName name, @Nullable ServiceProcess process, ServiceR
         return of(name, null, Presence.UNSEEN, answer.problem(), answer);
     }
 
+    /** Describes a client-service that was started elsewhere. Only its address tells it from others. */
+    static ServiceState clientService(int place, PeerAddress http, Survey.Answer<JsonNode> answer) {
+        JsonNode view = answer.view();
+        ServiceName name = new ServiceName(NodeType.CLIENT, view == null ? place : view.at("/node/id").asInt(place));
+        return of(name, "client at " + http, null, Presence.UNSEEN, answer.problem(), answer);
+    }
+
     private static ServiceState of(ServiceName name, @Nullable ServiceProcess process, Presence presence,
+            @Nullable String absence, Survey.Answer<JsonNode> answer) {
+        return of(name, name.toString(), process, presence, absence, answer);
+    }
+
+    private static ServiceState of(ServiceName name, String called, @Nullable ServiceProcess process, Presence presence,
             @Nullable String absence, Survey.Answer<JsonNode> answer) {
         JsonNode given = answer.view();
         JsonNode view = given == null ? MissingNode.getInstance() : given;
         ServiceView fields = pointer -> view.at(pointer).asString("");
         return new ServiceState(name, process,
-                new ServiceReport(name.toString(), name.type(), name.id(), presence, absence, answer.ready(), fields),
+                new ServiceReport(called, name.type(), name.id(), presence, absence, answer.ready(), fields),
                 view, answer.nanos());
     }
 
@@ -109,6 +122,13 @@ record ServiceState(ServiceName name, @Nullable ServiceProcess process, ServiceR
                 quorums.path("phase1").asInt(), quorums.path("phase2").asInt());
     }
 
+    /** Returns how many members the process knows of. */
+    int memberCount() {
+        JsonNode cluster = view.path("cluster");
+        return cluster.path("acceptors").asInt(0) + (cluster.path("replicas").asBoolean(false) ? 0
+                : cluster.path("proposers").asInt(0) + cluster.path("learners").asInt(0));
+    }
+
     /** Returns whether another process belongs to the cluster, as this one knows it. Clients always do. */
     boolean isMember(ServiceName other) {
         String role = other.type() == NodeType.REPLICA ? "acceptors" : other.type().label() + "s";
@@ -118,6 +138,16 @@ record ServiceState(ServiceName name, @Nullable ServiceProcess process, ServiceR
     /** Returns the id of the key that the process seals datagrams with; 0 for plain text, -1 if it does not say. */
     int key() {
         return view.at("/transport/keys/sending").asInt(-1);
+    }
+
+    /** Returns the ids of the keys that the process opens datagrams with. */
+    Set<Integer> acceptedKeys() {
+        return ids(view.at("/transport/keys/accepted"));
+    }
+
+    /** Returns whether the process is known only by what it answers over HTTP. */
+    boolean isElsewhere() {
+        return report.presence() == Presence.UNSEEN;
     }
 
     /** Returns in a word what the process does: down, starting, silent, or the state of its role. */

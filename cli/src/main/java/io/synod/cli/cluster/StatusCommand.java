@@ -1,5 +1,6 @@
 package io.synod.cli.cluster;
 
+import io.synod.cli.shared.ClusterOption;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
@@ -12,6 +13,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +44,7 @@ public final class StatusCommand implements Callable<Integer> {
     private final DataOption data = new DataOption();
 
     @Option(names = "--cluster", paramLabel = "FILE",
-            description = "a file like cluster.properties, for a cluster started elsewhere")
+            description = "a file that names one or more members of a cluster started elsewhere")
     private @Nullable Path file;
 
     @Option(names = "--token-file", paramLabel = "FILE",
@@ -63,6 +65,8 @@ public final class StatusCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
     private CommandSpec spec;
+
+    private List<String> remarks = List.of();
 
     @Override
     public Integer call() {
@@ -97,14 +101,20 @@ public final class StatusCommand implements Callable<Integer> {
             if (spec.commandLine().getParseResult().hasMatchedOption("--data")) {
                 throw new CommandFailure(ExitStatus.USAGE, "--data and --cluster both say which cluster; give one");
             }
-            ClusterFile cluster = ClusterFile.read(elsewhere);
-            LocalServices http = new LocalServices(cluster.calls(tokenFile), ANSWER_MAX);
-            return () -> ClusterState.read(cluster, http);
+            ClusterFile cluster = ClusterOption.readElsewhere(elsewhere);
+            DistantCluster distant =
+                    new DistantCluster(cluster, new LocalServices(cluster.calls(tokenFile), ANSWER_MAX));
+            remarks = distant.remarks();
+            return distant::look;
         }
         DataDirectory directory = data.directory();
         ClusterPlan plan = directory.requirePlan();
         LocalServices http = new LocalServices(directory.calls(tokenFile), ANSWER_MAX);
-        return () -> ClusterState.read(directory, plan, http);
+        return () -> {
+            ClusterState state = ClusterState.read(directory, plan, http);
+            return state.lacksMembers() ? state.withMembersOf(http.roster(ClusterFile.read(directory.planFile())))
+                    : state;
+        };
     }
 
     private ExitStatus tellWhetherReady() {
@@ -112,7 +122,8 @@ public final class StatusCommand implements Callable<Integer> {
         try {
             ClusterState state = look().get();
             Verdict verdict = Verdict.of(state.report(), null);
-            out.println(format == OutputFormat.JSON ? StatusJson.of(state, verdict, null) : verdict);
+            out.println(format == OutputFormat.JSON ? StatusJson.of(state, verdict, null, remarks)
+                    : hint(verdict.toString()));
             out.flush();
             return state.report().takesValues() ? ExitStatus.OK : ExitStatus.FAILED;
         } catch (CommandFailure e) {
@@ -153,14 +164,22 @@ public final class StatusCommand implements Callable<Integer> {
         Verdict verdict = Verdict.of(now.report(), before == null ? null : before.report());
         Throughput throughput = before == null ? null : Throughput.between(before, now);
         if (format == OutputFormat.JSON) {
-            out.println(StatusJson.of(now, verdict, throughput));
+            out.println(StatusJson.of(now, verdict, throughput, remarks));
         } else {
-            out.println(file == null ? data.hint(verdict.toString()) : verdict.toString());
+            out.println(hint(verdict.toString()));
             if (throughput != null) {
                 out.println(throughput);
             }
-            now.print(out);
+            StringWriter table = new StringWriter();
+            now.print(new PrintWriter(table));
+            out.print(hint(table.toString()));
+            remarks.forEach(out::println);
         }
         out.flush();
+    }
+
+    /** Makes the commands in a text name the cluster as this command was told it. */
+    private String hint(String text) {
+        return file == null ? data.hint(text) : ClusterOption.hint(text, file);
     }
 }

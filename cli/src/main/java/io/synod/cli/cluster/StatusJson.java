@@ -2,6 +2,7 @@ package io.synod.cli.cluster;
 
 import io.synod.health.ClusterReport;
 import io.synod.health.Verdict;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -12,7 +13,7 @@ final class StatusJson {
 
     private StatusJson() {}
 
-    static String of(ClusterState state, Verdict verdict, @Nullable Throughput throughput) {
+    static String of(ClusterState state, Verdict verdict, @Nullable Throughput throughput, List<String> remarks) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.putObject("verdict").put("level", verdict.level().label())
                 .put("title", verdict.title()).put("text", verdict.text());
@@ -26,6 +27,7 @@ final class StatusJson {
         state.services().forEach(service -> describe(services.addObject(), service, state));
         ArrayNode notes = json.putArray("notes");
         state.notes().forEach(notes::add);
+        remarks.forEach(notes::add);
         return json.toString();
     }
 

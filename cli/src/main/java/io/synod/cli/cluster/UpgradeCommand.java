@@ -6,6 +6,7 @@ import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.MembersCalls;
 import io.synod.cluster.ClusterFile;
+import io.synod.protocol.NodeType;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -87,7 +88,11 @@ public final class UpgradeCommand implements Callable<Integer> {
     private ClusterState read(ClusterFile file) {
         LocalServices http = new LocalServices(cluster.calls(file), ANSWER_MAX);
         if (cluster.isElsewhere()) {
-            return ClusterState.read(file, http);
+            ClusterState state = ClusterState.read(http.roster(file), http);
+            // The members name every client that runs and is older, so a client-service that is gone is not in the way.
+            return new ClusterState(state.services().stream()
+                    .filter(service -> service.name().type() != NodeType.CLIENT || service.runs()).toList(),
+                    state.quorums(), state.former());
         }
         DataDirectory directory = DataDirectory.of(cluster.directory());
         return ClusterState.read(directory, directory.requirePlan(), http);

@@ -49,6 +49,22 @@ public final class TokenCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        Path given = out;
+        Path file = given == null ? Path.of(name + ".token") : given;
+        String entry = create(name, role, file);
+        spec.commandLine().getErr().println("the token of " + name + " is in " + file);
+        spec.commandLine().getErr().flush();
+        spec.commandLine().getOut().println(entry);
+        spec.commandLine().getOut().flush();
+        return ExitStatus.OK.code();
+    }
+
+    /**
+     * Draws a token, writes it to a new file, and returns its entry for the configuration.
+     *
+     * @throws CommandFailure if the name is wrong, or the file exists
+     */
+    public static String create(String name, HttpRole role, Path file) {
         byte[] bytes = new byte[BYTES];
         new SecureRandom().nextBytes(bytes);
         String token = PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
@@ -59,13 +75,7 @@ public final class TokenCommand implements Callable<Integer> {
             throw new CommandFailure(ExitStatus.USAGE, "NAME is '" + name
                     + "'; must be 1 to 64 letters, digits, dots, dashes and underscores", e);
         }
-        Path given = out;
-        Path file = given == null ? Path.of(name + ".token") : given;
         SecretFile.create(file, token + "\n");
-        spec.commandLine().getErr().println("the token of " + name + " is in " + file);
-        spec.commandLine().getErr().flush();
-        spec.commandLine().getOut().println(entry);
-        spec.commandLine().getOut().flush();
-        return ExitStatus.OK.code();
+        return entry;
     }
 }

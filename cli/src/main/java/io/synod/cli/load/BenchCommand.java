@@ -72,7 +72,7 @@ public final class BenchCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Ranges.positive("--duration", duration);
         PrintWriter err = spec.commandLine().getErr();
-        ClusterFile file = cluster.read();
+        ClusterFile file = cluster.readForDatagrams(err);
         DatagramTarget target = new DatagramTarget(load, file, cluster.calls(file));
         LoadGenerator generator = target.generator(line -> {
             err.println(line);

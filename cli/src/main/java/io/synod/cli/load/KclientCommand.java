@@ -64,7 +64,7 @@ public final class KclientCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         requireWritable();
         StringBuilder lines = new StringBuilder();
-        ClusterFile file = cluster.read();
+        ClusterFile file = cluster.readForDatagrams(spec.commandLine().getErr());
         load.subscribe = subscribe == null ? null : LearnerAddress.of(subscribe, file);
         DatagramTarget target = new DatagramTarget(load, file, cluster.calls(file));
         LoadGenerator generator = target.generator(line -> {

@@ -3,7 +3,9 @@ package io.synod.cli.load;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.ClusterFile;
+import io.synod.protocol.NodeId;
 import io.synod.udp.PeerAddress;
+import java.util.List;
 
 /** Where a learner answers over HTTP: given by its id, or by host:port. */
 final class LearnerAddress {
@@ -16,19 +18,19 @@ final class LearnerAddress {
      * @throws CommandFailure if it is neither
      */
     static PeerAddress of(String text, ClusterFile cluster) {
-        int learners = cluster.addresses().layout().learners();
+        List<NodeId> learners = cluster.addresses().layout().learnerNodes();
         try {
             if (text.contains(":")) {
                 return PeerAddress.parse(text);
             }
             int id = Integer.parseInt(text);
-            if (id >= 0 && id < learners) {
+            if (learners.stream().anyMatch(learner -> learner.id() == id)) {
                 return cluster.http(cluster.addresses().layout().learner(id));
             }
         } catch (IllegalArgumentException _) {
             // Refused below.
         }
-        throw new CommandFailure(ExitStatus.USAGE, "'" + text + "' is no learner; must be an id from 0 to "
-                + (learners - 1) + ", or a host:port such as 127.0.0.1:8800");
+        throw new CommandFailure(ExitStatus.USAGE, "'" + text + "' is no learner; must be one of the ids "
+                + learners.stream().map(NodeId::id).toList() + ", or a host:port such as 127.0.0.1:8800");
     }
 }

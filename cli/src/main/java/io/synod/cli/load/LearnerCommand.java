@@ -5,6 +5,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
+import io.synod.cli.shared.Roster;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.Ranges;
 import io.synod.cluster.ServiceCalls;
@@ -57,7 +58,7 @@ public final class LearnerCommand implements Callable<Integer> {
             names = {"-d", "--learner"},
             paramLabel = "LEARNER",
             description = "The learner (or replica), an id or the host:port of its HTTP. Default: the cluster's trimmer, or "
-                    + "learner 0.")
+                    + "any that serves.")
     private @Nullable String learner;
 
     @Option(
@@ -86,8 +87,7 @@ public final class LearnerCommand implements Callable<Integer> {
             Ranges.atLeast("--trim-every", trimEvery, 1);
         }
         ClusterFile file = cluster.read();
-        PeerAddress address =
-                LearnerAddress.of(learner == null ? String.valueOf(Math.max(0, file.trimmer())) : learner, file);
+        PeerAddress address = address(file);
         StringBuilder lines = new StringBuilder();
         ServiceCalls calls = cluster.calls(file);
         try (OnSignal _ = OnSignal.end(end::countDown);
@@ -105,6 +105,17 @@ public final class LearnerCommand implements Callable<Integer> {
             }
         }
         return ExitStatus.OK.code();
+    }
+
+    private PeerAddress address(ClusterFile file) {
+        String named = learner;
+        if (named != null) {
+            return LearnerAddress.of(named, named.contains(":") ? file : Roster.find(file, cluster.calls(file)).file());
+        }
+        Roster roster = cluster.roster(file);
+        return roster.learners().stream()
+                .filter(one -> one.node().id() == file.trimmer() && roster.serves(one)).findAny()
+                .orElseGet(() -> roster.learner(null)).http();
     }
 
     private void print(TrimEvery trims, StringBuilder lines) throws InterruptedException {

@@ -6,6 +6,7 @@ import io.synod.cli.backup.BackupNote;
 import io.synod.cli.backup.LearnerCopy;
 import io.synod.cli.backup.Replacement;
 import io.synod.cli.backup.Replacement.Loss;
+import io.synod.cli.backup.Shape;
 import io.synod.cli.cluster.BackupCheck;
 import io.synod.cli.shared.ClusterOption;
 import io.synod.cli.shared.CommandFailure;
@@ -14,12 +15,13 @@ import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
 import io.synod.cli.shared.Rest;
+import io.synod.cli.shared.Roster;
+import io.synod.cli.shared.Sighting;
 import io.synod.cluster.ClusterFile;
-import io.synod.cluster.Ranges;
-import io.synod.protocol.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -48,8 +50,8 @@ public final class BackupCommand implements Callable<Integer> {
     private Path target = Path.of("backup");
 
     @Option(names = {"-l", "--learner"}, paramLabel = "ID",
-            description = "The learner (or replica) to copy. Default: 0.")
-    private int learner;
+            description = "The learner (or replica) to copy. Default: that of the former backup, or else any that serves.")
+    private @Nullable Integer learner;
 
     @Option(names = "--keep-former",
             description = "Where the new backup lacks some of the former one, make it all the same, and keep the former in DIR/kept-*.")
@@ -81,14 +83,16 @@ public final class BackupCommand implements Callable<Integer> {
 
     private String backUp(BackupDirectory directory) throws IOException {
         ClusterFile file = cluster.read();
-        Ranges.within("--learner", learner, 0, file.addresses().layout().learners() - 1);
-        NodeId node = file.addresses().layout().learner(learner);
-        Rest rest = new Rest(node, file.http(node), cluster.calls(file));
+        Roster roster = cluster.roster(file);
+        Rest rest = new Rest(source(roster, directory), cluster.calls(file));
+        Shape shape = roster.isTold()
+                ? new Shape(roster.members().stream().map(Sighting::node).toList(), roster.quorums())
+                : null;
         try (CommandLock _ = directory.lockToWrite();
                 LearnerCopy copy = new LearnerCopy(rest);
                 OnSignal _ = OnSignal.undo(copy::close)) {
             directory.prepare();
-            BackupNote note = gather(directory, copy, rest);
+            BackupNote note = gather(directory, copy, rest).shaped(shape);
             Replacement replacement = directory.replacementBy(note);
             if (replacement.loss() != Loss.NOTHING) {
                 say(replacement.words());
@@ -101,6 +105,23 @@ public final class BackupCommand implements Callable<Integer> {
             return target + " holds log " + note.continues().log() + " up to instance " + note.continues().instance()
                     + "; " + copy.travelled() + " bytes travelled";
         }
+    }
+
+    /** The learner of the former backup comes first, because only its files can be used again. */
+    private Sighting source(Roster roster, BackupDirectory directory) {
+        Integer former;
+        try {
+            former = learner == null ? directory.formerLearner() : null;
+        } catch (IOException _) {
+            // Another command is replacing the backup. Whatever else is wrong shows under the lock.
+            former = null;
+        }
+        for (Sighting one : roster.learners()) {
+            if (former != null && one.node().id() == former && roster.serves(one)) {
+                return one;
+            }
+        }
+        return roster.learner(learner);
     }
 
     /** Returns the note of a new backup that may be put in place, and leaves nothing of any other. */

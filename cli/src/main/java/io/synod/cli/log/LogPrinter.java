@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Prints what the library reads from one learner. When the learner gives nothing more, the printer asks it for the reason over HTTP, because a
+ * Prints what the library reads from one learner at a time. When the learner gives nothing more, the printer asks it for the reason over HTTP, because a
  * WebSocket's close frame has room for only a part of a reason.
  */
 final class LogPrinter implements LogFeed.Consumer {
@@ -39,8 +39,7 @@ final class LogPrinter implements LogFeed.Consumer {
      */
     record Options(boolean follow, long limit, ValueFormat format) {}
 
-    private final LogFeed feed;
-    private final Rest learner;
+    private final LearnerFeed source;
     private final Options options;
     private final PositionWriter lines;
     private final PrintWriter err;
@@ -53,10 +52,8 @@ final class LogPrinter implements LogFeed.Consumer {
     private int breaks;
     private String told = "";
 
-    /** @param learner calls the one learner that the feed reads */
-    LogPrinter(LogFeed feed, Rest learner, Options options, PositionWriter lines, PrintWriter err) {
-        this.feed = feed;
-        this.learner = learner;
+    LogPrinter(LearnerFeed source, Options options, PositionWriter lines, PrintWriter err) {
+        this.source = source;
         this.options = options;
         this.left = options.limit;
         this.lines = lines;
@@ -66,12 +63,30 @@ final class LogPrinter implements LogFeed.Consumer {
     /**
      * Prints until the end of the log, until the limit, or for ever.
      *
-     * @throws CommandFailure if the learner does not answer, lacks what was asked for, or has stopped
+     * @throws CommandFailure if the learner lacks what was asked for, or if it fails and no other takes over
      */
     void run() throws IOException, InterruptedException {
+        while (true) {
+            try {
+                print();
+                return;
+            } catch (CommandFailure e) {
+                boolean isOfLearner = e.status() == ExitStatus.UNREACHABLE || e.status() == ExitStatus.FAILED;
+                if (!isOfLearner || !source.hasSuccessor()) {
+                    throw e;
+                }
+                source.moveOn();
+                atEnd = false;
+                breaks = 0;
+                tell("takes over, since " + e.getMessage());
+            }
+        }
+    }
+
+    private void print() throws IOException, InterruptedException {
         try {
             while (left > 0 && (options.follow || !atEnd)) {
-                if (feed.read(WAIT_NANOS, this)) {
+                if (source.feed().read(WAIT_NANOS, this)) {
                     answered = true;
                     breaks = 0;
                     told = told.startsWith(PAUSED) ? told : "";
@@ -82,7 +97,7 @@ final class LogPrinter implements LogFeed.Consumer {
             throw e.getCause();
         } catch (Failure e) {
             throw new CommandFailure(e instanceof Failure.LogGone ? ExitStatus.GONE : ExitStatus.FAILED,
-                    learner.name() + ": " + e.getMessage(), e);
+                    source.learner().name() + ": " + e.getMessage(), e);
         }
         if (left > 0) {
             // The end of a learner that has stopped is not the end of the log.
@@ -126,8 +141,8 @@ final class LogPrinter implements LogFeed.Consumer {
         if (askWhyNothingComes() || ++breaks < BREAKS_MAX) {
             return;
         }
-        if (!options.follow) {
-            throw new CommandFailure(ExitStatus.FAILED, learner.name() + " cannot be read: " + why.reason());
+        if (!options.follow || source.hasSuccessor()) {
+            throw new CommandFailure(ExitStatus.FAILED, source.learner().name() + " cannot be read: " + why.reason());
         }
         tell("cannot be read; trying again: " + why.reason());
     }
@@ -143,12 +158,14 @@ final class LogPrinter implements LogFeed.Consumer {
 
     /** Throws if reading cannot go on, and tells the user if it can go on later. Returns false if the learner knows of no hindrance. */
     private boolean askWhyNothingComes() {
+        Rest learner = source.learner();
+        LogFeed feed = source.feed();
         Rest.Answer answer;
         try {
             answer = learner.get("/api/values?limit=1&from=" + URLEncoder.encode(feed.from(), StandardCharsets.UTF_8)
                     + (feed.log().isKnown() ? "&log=" + feed.log() : ""), ANSWER_MAX);
         } catch (IOException e) {
-            if (!options.follow || !answered) {
+            if (!options.follow || !answered || source.hasSuccessor()) {
                 throw learner.unreachable(e);
             }
             tell("does not answer; trying again");
@@ -183,7 +200,7 @@ final class LogPrinter implements LogFeed.Consumer {
     private void tell(String news) {
         if (!news.equals(told)) {
             told = news;
-            err.println("synod: " + learner.name() + " " + news);
+            err.println("synod: " + source.learner().name() + " " + news);
             err.flush();
         }
     }

@@ -4,6 +4,8 @@ import io.synod.cli.shared.ClusterOption;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Rest;
+import io.synod.cli.shared.Roster;
+import io.synod.cli.shared.Sighting;
 import io.synod.cli.shared.TextTable;
 import io.synod.cluster.ClientNode;
 import io.synod.cluster.ClusterFile;
@@ -14,7 +16,6 @@ import io.synod.internal.append.Callbacks;
 import io.synod.internal.read.Learners;
 import io.synod.internal.replicate.ObjectAdmin;
 import io.synod.protocol.Bytes;
-import io.synod.protocol.NodeId;
 import io.synod.protocol.entry.ObjectLayout;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -83,12 +84,13 @@ public final class ObjectsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         requireArguments();
-        ClusterFile file = cluster.read();
+        ClusterFile file =
+                name == null ? cluster.read() : cluster.readForDatagrams(spec.commandLine().getErr());
         ServiceCalls calls = cluster.calls(file);
         PrintWriter out = spec.commandLine().getOut();
         String object = name;
         if (object == null) {
-            print(list(file, calls), out);
+            print(list(cluster.roster(file), calls), out);
             return ExitStatus.OK.code();
         }
         try (Callbacks callbacks = new Callbacks();
@@ -142,12 +144,14 @@ public final class ObjectsCommand implements Callable<Integer> {
     }
 
     /** A learner that was down lacks the newest snapshots, so all are asked. */
-    private static Collection<Listed> list(ClusterFile file, ServiceCalls calls) {
+    private static Collection<Listed> list(Roster roster, ServiceCalls calls) {
         Map<String, Listed> newest = new TreeMap<>();
         List<CommandFailure> failures = new ArrayList<>();
-        List<NodeId> learners = file.addresses().layout().learnerNodes();
-        for (NodeId learner : learners) {
-            Rest rest = new Rest(learner, file.http(learner), calls);
+        Sighting best = roster.learner(null);
+        List<Sighting> learners =
+                roster.learners().stream().filter(learner -> learner.equals(best) || !learner.isSilent()).toList();
+        for (Sighting learner : learners) {
+            Rest rest = new Rest(learner, calls);
             try {
                 Rest.Answer answer = rest.get("/api/checkpoints?all=true", ANSWER_MAX);
                 if (answer.isOk()) {

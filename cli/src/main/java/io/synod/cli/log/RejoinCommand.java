@@ -6,9 +6,9 @@ import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.MembersCalls;
 import io.synod.cli.shared.Rest;
+import io.synod.cli.shared.Roster;
 import io.synod.cluster.ClusterFile;
-import io.synod.cluster.Ranges;
-import io.synod.protocol.NodeId;
+import io.synod.protocol.RoleType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -68,8 +68,10 @@ public final class RejoinCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        ClusterFile file = cluster.read();
-        Rest rest = rest(file);
+        ClusterFile given = cluster.read();
+        Roster roster = cluster.roster(given);
+        ClusterFile file = roster.file();
+        Rest rest = new Rest(roster.node(RoleType.ACCEPTOR, "ID", id), cluster.calls(file));
         long endNanos = System.nanoTime() + deadline.toNanos();
         while (!tell(rest, file)) {
             await(endNanos);
@@ -82,13 +84,6 @@ public final class RejoinCommand implements Callable<Integer> {
         spec.commandLine().getOut().println(role + " " + id + " votes again, as " + text(standing, "storageId"));
         spec.commandLine().getOut().flush();
         return ExitStatus.OK.code();
-    }
-
-    private Rest rest(ClusterFile file) {
-        int acceptors = file.addresses().layout().acceptors();
-        Ranges.within("ID", id, 0, acceptors - 1);
-        NodeId node = file.addresses().layout().acceptor(id);
-        return new Rest(node, file.http(node), cluster.calls(file));
     }
 
     /** Tells it to rejoin; returns false if it does not know yet what it has lost. */

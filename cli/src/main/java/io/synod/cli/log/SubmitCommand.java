@@ -97,7 +97,7 @@ public final class SubmitCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Ranges.within("--outstanding", outstanding, 1, OUTSTANDING_MAX);
-        ClusterFile file = cluster.read();
+        ClusterFile file = cluster.readForDatagrams(spec.commandLine().getErr());
         ClientSettings settings = settings(file);
         PrintWriter err = spec.commandLine().getErr();
         // Standard output belongs to the process, and stays open until the process ends.

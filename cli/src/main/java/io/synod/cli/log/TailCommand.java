@@ -3,18 +3,16 @@ package io.synod.cli.log;
 import io.synod.cli.shared.ClusterOption;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Rest;
+import io.synod.cli.shared.Roster;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.Ranges;
 import io.synod.cluster.ServiceCalls;
-import io.synod.internal.read.Learners;
-import io.synod.internal.read.LogFeed;
-import io.synod.protocol.NodeId;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -57,9 +55,8 @@ public final class TailCommand implements Callable<Integer> {
     @Option(
             names = {"-l", "--learner"},
             paramLabel = "ID",
-            defaultValue = "0",
-            description = "The learner (or replica) to ask. Default: ${DEFAULT-VALUE}.")
-    private int learner;
+            description = "The learner (or replica) to ask. Default: any that serves, and another if that one fails.")
+    private @Nullable Integer learner;
 
     @Option(
             names = "--format",
@@ -72,13 +69,13 @@ public final class TailCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         ClusterFile file = cluster.read();
         Ranges.atLeast("--limit", limit, 0);
-        Ranges.within("--learner", learner, 0, file.addresses().layout().learners() - 1);
-        NodeId node = file.addresses().layout().learner(learner);
         ServiceCalls calls = cluster.calls(file);
+        Roster roster = cluster.roster(file);
+        Rest first = new Rest(roster.learner(learner), calls);
         try (OutputStream out = new FileOutputStream(FileDescriptor.out);
-                LogFeed feed = LogFeed.at(Learners.at(calls, List.of(file.http(node))), null, from)) {
-            new LogPrinter(feed, new Rest(node, file.http(node), calls), new LogPrinter.Options(follow, limit, format),
-                    new PositionWriter(out), spec.commandLine().getErr()).run();
+                LearnerFeed feed = new LearnerFeed(first, calls, from, learner == null ? roster.file() : null)) {
+            new LogPrinter(feed, new LogPrinter.Options(follow, limit, format), new PositionWriter(out),
+                    spec.commandLine().getErr()).run();
         }
         return ExitStatus.OK.code();
     }

@@ -4,12 +4,16 @@ import io.synod.cli.shared.ClusterOption;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Rest;
+import io.synod.cli.shared.Roster;
+import io.synod.cli.shared.Sighting;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.Ranges;
-import io.synod.protocol.NodeId;
+import io.synod.protocol.RoleType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -32,6 +36,7 @@ import tools.jackson.databind.JsonNode;
 public final class TrimCommand implements Callable<Integer> {
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
+    private static final String MAY_NOT_TRIM = "urn:synod:problem:may-not-trim";
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
@@ -46,7 +51,7 @@ public final class TrimCommand implements Callable<Integer> {
     @Option(
             names = {"-l", "--learner"},
             paramLabel = "ID",
-            description = "The learner (or replica) to ask. Default: the cluster's trimmer, or learner 0.")
+            description = "The learner (or replica) to ask. Default: the cluster's trimmer, or any that may.")
     private @Nullable Integer learner;
 
     @Option(
@@ -60,13 +65,7 @@ public final class TrimCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Ranges.atLeast("N", instance, 1);
-        Rest rest = rest(cluster.read());
-        Rest.Answer answer;
-        try {
-            answer = rest.post("/actuator/trim", request(), ANSWER_MAX);
-        } catch (IOException e) {
-            throw rest.unreachable(e);
-        }
+        Rest.Answer answer = ask(cluster.read());
         if (!answer.isOk()) {
             throw new CommandFailure(status(answer.status()), answer.problem());
         }
@@ -84,25 +83,42 @@ public final class TrimCommand implements Callable<Integer> {
         return ids.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
-    private Rest rest(ClusterFile file) {
-        Integer chosen = learner;
-        int id = chosen == null ? file.trimmer() : chosen;
-        int learners = file.addresses().layout().learners();
-        if (id < 0 || id >= learners) {
-            throw new CommandFailure(
-                    ExitStatus.USAGE,
-                    chosen == null
-                            ? "this cluster has no trimmer; --learner names a learner to ask"
-                            : "--learner is " + id + "; " + Ranges.between(0, learners - 1));
-        }
-        for (int gone : excluded) {
-            if (gone < 0 || gone >= learners || gone == id) {
-                throw new CommandFailure(ExitStatus.USAGE, "--exclude is " + gone + "; "
-                        + Ranges.between(0, learners - 1) + ", but not " + id + ", which is asked");
+    /** Asks one learner after the other, until one may trim. */
+    private Rest.Answer ask(ClusterFile file) {
+        Iterator<Sighting> learners = candidates(file).iterator();
+        while (true) {
+            Rest rest = new Rest(learners.next(), cluster.calls(file));
+            try {
+                Rest.Answer answer = rest.post("/actuator/trim", request(), ANSWER_MAX);
+                if (!learners.hasNext() || !answer.body().path("type").asString("").equals(MAY_NOT_TRIM)) {
+                    return answer;
+                }
+            } catch (IOException e) {
+                throw rest.unreachable(e);
             }
         }
-        NodeId node = file.addresses().layout().learner(id);
-        return new Rest(node, file.http(node), cluster.calls(file));
+    }
+
+    /** Returns the learners to ask, at least one. */
+    private List<Sighting> candidates(ClusterFile file) {
+        if (learner == null && file.trimmer() < 0) {
+            throw new CommandFailure(ExitStatus.USAGE, "this cluster has no trimmer; --learner names a learner to ask");
+        }
+        Roster roster = cluster.roster(file);
+        Sighting best = roster.learner(learner);
+        List<Sighting> candidates = learner != null ? List.of(best)
+                : roster.learners().stream().filter(one -> one.equals(best) || !one.isSilent())
+                        .sorted(Comparator.comparing(one -> one.node().id() != file.trimmer() || !roster.serves(one)))
+                        .toList();
+        List<Sighting> asked = candidates.stream().filter(one -> !excluded.contains(one.node().id())).toList();
+        for (int gone : excluded) {
+            if (asked.isEmpty() || roster.with(RoleType.LEARNER).stream().noneMatch(one -> one.node().id() == gone)) {
+                throw new CommandFailure(ExitStatus.USAGE,
+                        "--exclude is " + joined(excluded) + "; must be of the learners "
+                                + roster.ids(RoleType.LEARNER) + ", but not " + best.node().id() + ", which is asked");
+            }
+        }
+        return asked;
     }
 
     /** 401, 403 and 409: it was refused. 503: too few answered, and those that were told may still do it. */

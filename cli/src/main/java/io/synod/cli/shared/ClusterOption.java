@@ -1,8 +1,13 @@
 package io.synod.cli.shared;
 
 import io.synod.cluster.ClusterFile;
+import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.PaxosProperties;
 import io.synod.cluster.ServiceCalls;
+import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -10,6 +15,7 @@ import picocli.CommandLine.Option;
 public final class ClusterOption {
 
     private static final String FILE = "cluster.properties";
+    private static final Pattern COMMAND = Pattern.compile("\\./synod (rejoin|recover|status|trim|members|tail)\\b");
 
     @Option(
             names = "--data",
@@ -21,7 +27,7 @@ public final class ClusterOption {
     @Option(
             names = "--cluster",
             paramLabel = "FILE",
-            description = "The configuration of a cluster started elsewhere.")
+            description = "A file that names one or more members of a cluster started elsewhere.")
     @Nullable
     Path file;
 
@@ -40,11 +46,77 @@ public final class ClusterOption {
             throw new CommandFailure(ExitStatus.USAGE, "--data and --cluster both say which cluster; give one");
         }
         if (given != null) {
-            return ClusterFile.read(given);
+            return readElsewhere(given);
         }
         return directory != null
                 ? ClusterFile.read(directory.resolve(FILE))
                 : ClusterFile.readIfThere(defaultDirectory().resolve(FILE));
+    }
+
+    /**
+     * Reads the file of a cluster that was started elsewhere.
+     *
+     * @throws CommandFailure if it names no member, since the defaults would lead to whatever runs on this host
+     */
+    public static ClusterFile readElsewhere(Path path) {
+        ClusterFile read = ClusterFile.read(path);
+        if (read.namedNodes().isEmpty()) {
+            throw new CommandFailure(ExitStatus.USAGE, "the cluster file " + path + " names no member: set "
+                    + PaxosProperties.REPLICAS + ", or the lists of acceptors, proposers and learners");
+        }
+        return read;
+    }
+
+    /**
+     * Finds the present members, for a command that calls them over HTTP.
+     *
+     * @throws CommandFailure if nobody of the cluster answers
+     */
+    public Roster roster(ClusterFile cluster) {
+        return Roster.find(cluster, calls(cluster)).requireReached();
+    }
+
+    /**
+     * Reads the file for a command that sends datagrams, and puts the present members into a file that was made elsewhere. Such a
+     * command needs neither HTTP nor a token, so without them it goes by the file.
+     *
+     * @param err is told if nobody answers over HTTP
+     * @throws CommandFailure if the cluster has another name or key, so that no datagram would be answered
+     */
+    public ClusterFile readForDatagrams(PrintWriter err) {
+        ClusterFile cluster = read();
+        ServiceCalls calls = isElsewhere() ? callsIfPossible(cluster) : null;
+        if (calls == null) {
+            return cluster;
+        }
+        Roster roster = Roster.find(cluster, calls);
+        String unheard = roster.isOfAnotherCluster() ? roster.whyUnreached() : roster.whyUnheard();
+        if (unheard != null) {
+            throw new CommandFailure(ExitStatus.UNREACHABLE, unheard);
+        }
+        if (roster.whyUnreached() != null) {
+            err.println("synod: " + roster.whyUnreached() + ". Datagrams are tried all the same");
+            err.flush();
+        }
+        return roster.file();
+    }
+
+    private @Nullable ServiceCalls callsIfPossible(ClusterFile cluster) {
+        try {
+            return calls(cluster);
+        } catch (ConfigurationException _) {
+            return null;
+        }
+    }
+
+    /** Returns a text whose commands name a cluster file, where they were written for a cluster on this host. */
+    public static String hint(String text, Path file) {
+        return COMMAND.matcher(text).replaceAll("synod $1 --cluster " + Matcher.quoteReplacement(file.toString()));
+    }
+
+    /** The file that names a cluster started elsewhere; null for a cluster of this host. */
+    public @Nullable Path file() {
+        return file;
     }
 
     /** The file of the token for HTTP; null if no option names one. */

@@ -2,10 +2,10 @@ package io.synod.cli.shared;
 
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ServiceCalls;
-import io.synod.protocol.NodeId;
+import io.synod.protocol.RoleType;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -25,10 +25,12 @@ public final class MembersCalls {
     private static final long LOOK_MILLIS = 100;
     private static final List<Integer> REFUSED = List.of(401, 403, 409);
 
-    private final ClusterFile cluster;
     private final ServiceCalls calls;
     private final long endNanos;
     private final Consumer<String> progress;
+    /** The members as they were found last, so that a change which removes all that the file names is followed to its end. */
+    private ClusterFile cluster;
+    private @Nullable Rest leader;
 
     /**
      * Makes calls that end together.
@@ -45,10 +47,21 @@ public final class MembersCalls {
 
     /** Returns what the proposer says that leads; of another, if none does. */
     public JsonNode look() {
+        JsonNode ofLeader = leader == null ? null : look(leader);
+        if (ofLeader != null && leads(ofLeader)) {
+            return ofLeader;
+        }
+        leader = null;
         JsonNode any = null;
-        for (NodeId proposer : cluster.addresses().layout().proposerNodes()) {
-            JsonNode view = look(rest(proposer));
-            if (view != null && view.path("leads").asBoolean(false)) {
+        // One that was removed leads until the new members take over, and then names them.
+        Roster roster = roster();
+        for (Sighting proposer : Stream.concat(roster.members().stream(), roster.others().stream())
+                .filter(node -> node.node().type().hosts(RoleType.PROPOSER) && !node.isSilent())
+                .sorted(Comparator.comparing(node -> !node.leads())).toList()) {
+            Rest rest = new Rest(proposer, calls);
+            JsonNode view = look(rest);
+            if (view != null && leads(view)) {
+                leader = rest;
                 return view;
             }
             any = any == null ? view : any;
@@ -57,6 +70,21 @@ public final class MembersCalls {
             throw new CommandFailure(ExitStatus.UNREACHABLE, "no proposer answers; 'synod status' says what runs");
         }
         return any;
+    }
+
+    /**
+     * Finds the present members.
+     *
+     * @throws CommandFailure if nobody answers
+     */
+    public Roster roster() {
+        Roster roster = Roster.find(cluster, calls).requireReached();
+        cluster = roster.file();
+        return roster;
+    }
+
+    private static boolean leads(JsonNode view) {
+        return view.path("leads").asBoolean(false);
     }
 
     /** What was proposed may be done, so that a proposer which does not answer is waited for. */
@@ -69,10 +97,6 @@ public final class MembersCalls {
             }
             return JsonNodeFactory.instance.objectNode();
         }
-    }
-
-    private Rest rest(NodeId proposer) {
-        return new Rest(proposer, cluster.http(proposer), calls);
     }
 
     private static @Nullable JsonNode look(Rest proposer) {
@@ -135,40 +159,28 @@ public final class MembersCalls {
     }
 
     private int propose(String request) {
-        for (NodeId proposer : leaderFirst()) {
-            Rest rest = rest(proposer);
-            try {
-                Rest.Answer answer = rest.post(PATH, request, ANSWER_MAX);
-                if (answer.isOk()) {
-                    return answer.body().path("number").asInt(0);
-                }
-                throw new CommandFailure(REFUSED.contains(answer.status()) ? ExitStatus.REFUSED
-                        : answer.status() == 400 ? ExitStatus.USAGE : ExitStatus.FAILED, answer.problem());
-            } catch (IOException e) {
-                throw new CommandFailure(ExitStatus.UNKNOWN,
-                        rest.name() + " did not answer: 'synod members' says whether it was done", e);
-            }
+        Rest rest = leads(look()) ? leader : null;
+        if (rest == null) {
+            throw new CommandFailure(ExitStatus.UNREACHABLE, "no proposer leads; 'synod status' says why");
         }
-        throw new CommandFailure(ExitStatus.UNREACHABLE, "no proposer leads; 'synod status' says why");
-    }
-
-    private List<NodeId> leaderFirst() {
-        List<NodeId> leaders = new ArrayList<>();
-        for (NodeId proposer : cluster.addresses().layout().proposerNodes()) {
-            JsonNode view = look(rest(proposer));
-            if (view != null && view.path("leads").asBoolean(false)) {
-                leaders.add(proposer);
+        try {
+            Rest.Answer answer = rest.post(PATH, request, ANSWER_MAX);
+            if (answer.isOk()) {
+                return answer.body().path("number").asInt(0);
             }
+            throw new CommandFailure(REFUSED.contains(answer.status()) ? ExitStatus.REFUSED
+                    : answer.status() == 400 ? ExitStatus.USAGE : ExitStatus.FAILED, answer.problem());
+        } catch (IOException e) {
+            throw new CommandFailure(ExitStatus.UNKNOWN,
+                    rest.name() + " did not answer: 'synod members' says whether it was done", e);
         }
-        return leaders;
     }
 
     /** Waits until a leader waits for nothing more; returns null if it does not know of a membership that was proposed. */
     private @Nullable JsonNode await(int number) {
         while (true) {
             JsonNode view = number == 0 ? look() : lookAgain();
-            boolean leads = view.path("leads").asBoolean(false);
-            String waitsFor = leads ? view.path("waitsFor").asString("") : "no proposer leads";
+            String waitsFor = leads(view) ? view.path("waitsFor").asString("") : "no proposer leads";
             if (waitsFor.isEmpty()) {
                 return view.path("number").asInt(0) < number ? null : view;
             }

@@ -45,11 +45,21 @@ public final class Rest {
         this(node.toString(), address, calls);
     }
 
+    /** Makes calls to a node where it was sighted. */
+    public Rest(Sighting node, ServiceCalls calls) {
+        this(node.node(), node.http(), calls);
+    }
+
     /** @param called how people call the service */
     public Rest(String called, PeerAddress address, ServiceCalls calls) {
         this.called = called;
         this.address = address;
         this.calls = calls;
+    }
+
+    /** Where the service answers. */
+    public PeerAddress address() {
+        return address;
     }
 
     /** The service and its address, for people to read. */
@@ -79,6 +89,11 @@ public final class Rest {
      */
     public void download(String path, Path file, Duration wait) throws IOException {
         calls.download(address, path, file, wait);
+    }
+
+    /** Puts a file, otherwise as {@link #get}. */
+    public Answer upload(String path, Path file, Duration wait) throws IOException {
+        return answer(calls.upload(address, path, file, wait));
     }
 
     private static Answer answer(ServiceCalls.Answer answer) {

@@ -8,6 +8,7 @@ import io.synod.cli.backup.BackupNote;
 import io.synod.cli.backup.FileSum;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.protocol.LogId;
+import io.synod.protocol.NodeType;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ class RestorationTests {
         Files.createDirectories(target().path().resolve("store.restoring/learner-3"));
 
         try (Restoration restoration = new Restoration(target(), said::add)) {
-            restoration.copy(backup, "it");
+            restoration.copy(backup, NodeType.LEARNER, "it");
             restoration.place(PLAN);
             restoration.succeed();
         }
@@ -65,7 +66,8 @@ class RestorationTests {
     void aDamagedBackupIsNamedAndLeavesNothing() throws IOException {
         Backup backup = backup("ab");
         try (Restoration restoration = new Restoration(target(), said::add)) {
-            assertThatThrownBy(() -> restoration.copy(backup, "it")).isInstanceOf(CommandFailure.class)
+            assertThatThrownBy(() -> restoration.copy(backup, NodeType.LEARNER, "it"))
+                    .isInstanceOf(CommandFailure.class)
                     .hasMessage("it is damaged: " + FILE + " has 2 bytes instead of 3");
         }
         assertThat(target().path()).isEmptyDirectory();
@@ -75,7 +77,7 @@ class RestorationTests {
     void theStoresOfAClusterThatDidNotStartAreMovedOutOfTheWayEachTime() throws IOException {
         for (String aside : List.of("failed-restore", "failed-restore-2")) {
             try (Restoration restoration = new Restoration(target(), said::add)) {
-                restoration.copy(backup("abc"), "it");
+                restoration.copy(backup("abc"), NodeType.LEARNER, "it");
                 restoration.place(PLAN);
             }
             assertThat(target().stores()).doesNotExist();
@@ -90,7 +92,7 @@ class RestorationTests {
         target().write(new ClusterPlan("in-memory", 1, 1, 1, 0, 0, null, true));
         String before = Files.readString(target().planFile());
         try (Restoration restoration = new Restoration(target(), said::add)) {
-            restoration.copy(backup("abc"), "it");
+            restoration.copy(backup("abc"), NodeType.LEARNER, "it");
             restoration.place(PLAN);
         }
         assertThat(target().planFile()).hasContent(before);

@@ -64,9 +64,8 @@ class LogPrinterTests {
     private String tail(String from, boolean follow, long limit, ValueFormat format) throws Exception {
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
         ServiceCalls calls = ServiceCalls.plain();
-        try (LogFeed feed = LogFeed.at(Learners.at(calls, List.of(learner.address())), null, from)) {
-            new LogPrinter(feed, new Rest("learner-0", learner.address(), calls),
-                    new LogPrinter.Options(follow, limit, format), new PositionWriter(lines),
+        try (LearnerFeed feed = new LearnerFeed(new Rest("learner-0", learner.address(), calls), calls, from, null)) {
+            new LogPrinter(feed, new LogPrinter.Options(follow, limit, format), new PositionWriter(lines),
                     new PrintWriter(err, true))
                     .run();
         }

@@ -53,6 +53,12 @@ class RestCommandTests {
     }
 
     private void answer(HttpExchange exchange) throws IOException {
+        if (!exchange.getRequestURI().getPath().matches("/actuator/(trim|rejoin)")) {
+            // This service does not say who the members are, so commands go by the file.
+            exchange.sendResponseHeaders(404, -1);
+            exchange.close();
+            return;
+        }
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         requests.add((exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + body).strip());
         Canned canned = answers.removeFirst();
@@ -93,8 +99,8 @@ class RestCommandTests {
     @Test
     void onlyAnotherLearnerIsExcluded() throws IOException {
         for (String wrong : List.of("0", "3", "-1", "1,0")) {
-            assertThat(execute("trim", "50", "--exclude", wrong)).isEqualTo(ExitStatus.USAGE.code());
-            assertThat(err.toString()).contains("must be between 0 and 2, but not 0, which is asked");
+            assertThat(execute("trim", "50", "--learner", "0", "--exclude", wrong)).isEqualTo(ExitStatus.USAGE.code());
+            assertThat(err.toString()).contains("must be of the learners 0, 1, 2, but not 0, which is asked");
         }
         assertThat(execute("trim", "50", "--exclude", "x")).isEqualTo(ExitStatus.USAGE.code());
         assertThat(requests).isEmpty();
@@ -171,7 +177,8 @@ class RestCommandTests {
     private int execute(String... args) throws IOException {
         Path file = directory.resolve("cluster.properties");
         String address = "=127.0.0.1:" + server.getAddress().getPort() + "\n";
-        Files.writeString(file, "synod.http.learner-0" + address + "synod.http.acceptor-1" + address
+        Files.writeString(file, "synod.http.learner-0" + address + "synod.http.learner-1" + address
+                + "synod.http.learner-2" + address + "synod.http.acceptor-1" + address
                 + "paxos.cluster.learners=127.0.0.1:7800,127.0.0.1:7801,127.0.0.1:7802\n");
         List<String> all = new ArrayList<>(List.of(args));
         all.addAll(List.of("--cluster", file.toString()));

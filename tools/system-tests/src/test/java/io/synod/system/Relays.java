@@ -29,7 +29,8 @@ final class Relays implements AutoCloseable {
             for (String service : services) {
                 Relay relay = new Relay(cluster.udpPort(service));
                 relays.add(relay);
-                text = text.replace(":" + cluster.udpPort(service), ":" + relay.port());
+                text = text.replace(":" + cluster.udpPort(service), ":" + relay.port()) + "synod.http." + service
+                        + "=127.0.0.1:" + cluster.httpPort(service) + "\n";
             }
             return Files.writeString(file.resolveSibling("through-relays-" + relays.size() + ".properties"), text);
         } catch (IOException e) {

@@ -1,0 +1,68 @@
+package io.synod.cli.cluster;
+
+import io.synod.cli.shared.ClusterOption;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Roster;
+import io.synod.cluster.ServiceCalls;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** The options by which a command that usually starts a cluster here works on services that run elsewhere. */
+final class Elsewhere {
+
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(4);
+
+    @Option(names = "--cluster", paramLabel = "FILE",
+            description = "a file that names one or more members of a cluster started elsewhere, whose services run")
+    private @Nullable Path file;
+
+    @Option(names = "--token-file", paramLabel = "FILE",
+            description = "the token to show over HTTP, with --cluster (environment: SYNOD_TOKEN_FILE)")
+    private @Nullable Path tokenFile;
+
+    /**
+     * Returns whether a cluster file is named.
+     *
+     * @param onlyHere the options that do not go with a cluster file
+     * @param onlyElsewhere the options that need one
+     * @throws CommandFailure if the options do not go together
+     */
+    boolean isGiven(CommandSpec command, List<String> onlyHere, List<String> onlyElsewhere) {
+        for (String option : file == null ? onlyElsewhere : onlyHere) {
+            if (command.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new CommandFailure(ExitStatus.USAGE,
+                        option + (file == null ? " goes only with" : " does not go with") + " --cluster");
+            }
+        }
+        return file != null;
+    }
+
+    Path file() {
+        return Objects.requireNonNull(file);
+    }
+
+    ServiceCalls calls() {
+        return ClusterOption.readElsewhere(file()).calls(tokenFile);
+    }
+
+    /**
+     * Asks all present members.
+     *
+     * @throws CommandFailure if none says who they are
+     */
+    Roster roster() {
+        Roster roster =
+                new LocalServices(calls(), ANSWER_MAX).roster(ClusterOption.readElsewhere(file())).requireReached();
+        if (!roster.isTold()) {
+            throw new CommandFailure(ExitStatus.UNREACHABLE,
+                    "nobody that " + file + " names says who the members are; 'synod status' says what runs");
+        }
+        return roster;
+    }
+}

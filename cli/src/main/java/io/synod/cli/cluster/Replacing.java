@@ -1,0 +1,111 @@
+package io.synod.cli.cluster;
+
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.MembersCalls;
+import io.synod.cli.shared.Roster;
+import io.synod.cli.shared.Sighting;
+import io.synod.health.Survey;
+import io.synod.protocol.NodeId;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.RoleType;
+import io.synod.udp.PeerAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Puts a service that runs in the place of a member, which may be dead or alive. A run that is interrupted is finished by the next. */
+final class Replacing {
+
+    private static final long LOOK_MILLIS = 500;
+
+    private final MembersCalls members;
+    private final Progress progress;
+    private final @Nullable Integer phase1;
+    private final @Nullable Integer phase2;
+
+    /**
+     * @param phase1 the phase-1 quorum afterwards; null for the present one
+     * @param phase2 the same for phase 2
+     */
+    Replacing(MembersCalls members, Progress progress, @Nullable Integer phase1, @Nullable Integer phase2) {
+        this.members = members;
+        this.progress = progress;
+        this.phase1 = phase1;
+        this.phase2 = phase2;
+    }
+
+    /**
+     * Waits until a service answers, and returns who it is.
+     *
+     * @param udp where the service's datagrams go
+     * @throws CommandFailure if it does not answer in time, or is of another type
+     */
+    static NodeId identify(PeerAddress udp, NodeType type, LocalServices http, Duration deadline, Progress progress) {
+        PeerAddress address = new PeerAddress(udp.host(), udp.port() + NodeType.HTTP_ABOVE_UDP);
+        long endNanos = System.nanoTime() + deadline.toNanos();
+        while (true) {
+            Survey.Answer<JsonNode> answer = http.survey(List.of(address)).getFirst();
+            JsonNode view = answer.view();
+            if (view != null) {
+                String name = view.at("/node/name").asString("");
+                if (!name.matches(type.label() + "-\\d{1,2}")) {
+                    throw new CommandFailure(ExitStatus.REFUSED,
+                            "nothing was changed: the service at " + address + " is '" + name + "', and no " + type);
+                }
+                return NodeId.parse(name);
+            }
+            if (System.nanoTime() - endNanos > 0) {
+                throw new CommandFailure(ExitStatus.UNREACHABLE,
+                        "nothing was changed: the new " + type + " at " + address
+                                + " " + answer.problem() + "; start it first");
+            }
+            progress.state("waiting for the new " + type + " at " + address);
+            LocalCluster.pause(LOOK_MILLIS);
+        }
+    }
+
+    /**
+     * Makes the change, and returns who belongs to the cluster then.
+     *
+     * @param address where the datagrams of the new member go
+     * @throws CommandFailure if it is refused, or takes too long
+     */
+    JsonNode replace(NodeId former, NodeId next, PeerAddress address) {
+        JsonNode before = members.awaitComplete();
+        String put = next + "=" + address;
+        boolean hasFormer = MembersCalls.isMember(before, former.toString());
+        if (next.equals(former) && hasFormer) {
+            return change(put, null);
+        }
+        if (MembersCalls.isMember(before, next.toString())) {
+            return hasFormer ? change(null, former) : before;
+        }
+        if (!hasFormer) {
+            throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: " + former + " is no member");
+        }
+        Roster roster = members.roster();
+        List<Sighting> learners = roster.with(RoleType.LEARNER);
+        boolean othersHaveLog = learners.stream().anyMatch(one -> !one.node().equals(former) && roster.serves(one));
+        boolean hasLog = learners.stream().anyMatch(one -> one.node().equals(former) && !one.isSilent());
+        if (othersHaveLog || !hasLog) {
+            // One change never counts both, so the quorums stay as they are, and nothing waits for a member that is dead.
+            return change(put, former);
+        }
+        progress.line(next + " is added first, since it can take the log only from " + former);
+        members.change(Map.of("put", put));
+        return change(null, former);
+    }
+
+    private JsonNode change(@Nullable String put, @Nullable NodeId removed) {
+        Map<String, @Nullable Object> request = new HashMap<>();
+        request.put("put", put);
+        request.put("remove", removed);
+        request.put("phase1", phase1);
+        request.put("phase2", phase2);
+        return members.change(request);
+    }
+}

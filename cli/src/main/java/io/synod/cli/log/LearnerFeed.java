@@ -1,0 +1,86 @@
+package io.synod.cli.log;
+
+import io.synod.cli.shared.Rest;
+import io.synod.cli.shared.Roster;
+import io.synod.cluster.ClusterFile;
+import io.synod.cluster.ServiceCalls;
+import io.synod.internal.read.Learners;
+import io.synod.internal.read.LogFeed;
+import io.synod.udp.PeerAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The log as one learner at a time gives it. Unless the user has named that learner, another one can take over. One thread uses it. */
+final class LearnerFeed implements AutoCloseable {
+
+    private final ServiceCalls calls;
+    /** The learners that have failed at {@link #failedAt}. None is tried twice at one position. */
+    private final Set<PeerAddress> failed = new HashSet<>();
+    private String failedAt = "";
+    private @Nullable ClusterFile cluster;
+    private Rest learner;
+    private LogFeed feed;
+    private @Nullable Rest successor;
+
+    /**
+     * @param from where to begin, as {@code --from} says it
+     * @param cluster leads to the other learners; null to stay with this one
+     */
+    LearnerFeed(Rest learner, ServiceCalls calls, String from, @Nullable ClusterFile cluster) {
+        this.learner = learner;
+        this.calls = calls;
+        this.cluster = cluster;
+        this.feed = LogFeed.at(only(learner), null, from);
+    }
+
+    private Learners only(Rest one) {
+        return Learners.at(calls, List.of(one.address()));
+    }
+
+    /** Calls the learner that is read at present. */
+    Rest learner() {
+        return learner;
+    }
+
+    LogFeed feed() {
+        return feed;
+    }
+
+    /** Returns whether another learner serves, which {@link #moveOn} then turns to. */
+    boolean hasSuccessor() {
+        ClusterFile file = cluster;
+        if (successor == null && file != null) {
+            if (!feed.from().equals(failedAt)) {
+                failedAt = feed.from();
+                failed.clear();
+            }
+            failed.add(learner.address());
+            Roster roster = Roster.find(file, calls);
+            cluster = roster.file();
+            successor = roster.learners().stream().filter(one -> roster.serves(one) && !failed.contains(one.http()))
+                    .findFirst().map(one -> new Rest(one, calls)).orElse(null);
+        }
+        return successor != null;
+    }
+
+    /** Goes on at the same position with the learner that {@link #hasSuccessor} has found. */
+    void moveOn() {
+        learner = Objects.requireNonNull(successor);
+        successor = null;
+        feed.close();
+        String[] position = feed.from().split(":", -1);
+        // With the log's id the successor refuses a position of another log.
+        feed = feed.log().isKnown() && position.length == 2
+                ? LogFeed.at(only(learner), null, feed.log(), Long.parseLong(position[0]),
+                        Integer.parseInt(position[1]))
+                : LogFeed.at(only(learner), null, feed.from());
+    }
+
+    @Override
+    public void close() {
+        feed.close();
+    }
+}

@@ -1,0 +1,227 @@
+package io.synod.cli.shared;
+
+import io.synod.cluster.ClusterFile;
+import io.synod.cluster.PaxosProperties;
+import io.synod.cluster.ServiceCalls;
+import io.synod.health.Survey;
+import io.synod.protocol.LogId;
+import io.synod.protocol.NodeId;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.membership.Continuation;
+import io.synod.udp.PeerAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+
+/**
+ * Finds the present members of a cluster. It asks the nodes that a file names, and then the members that those name, all side by side.
+ * One thread uses an inquiry, once.
+ */
+final class Inquiry {
+
+    private static final int VIEW_BYTES_MAX = 64 << 20;
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final List<NodeType> SEPARATE = List.of(NodeType.ACCEPTOR, NodeType.PROPOSER, NodeType.LEARNER);
+    /** Once enough have answered, the others get this long. A host that is gone would hold every command up for seconds. */
+    private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+    private static final Survey.Answer<JsonNode> NOT_YET = new Survey.Answer<>(null, null, 0, false, 0);
+
+    private record Reply(PeerAddress http, Survey.Answer<JsonNode> answer) {}
+
+    private final ClusterFile file;
+    private final List<NodeId> named;
+    private final Survey<JsonNode> survey;
+    private final Map<PeerAddress, Survey.Answer<JsonNode>> answers = new LinkedHashMap<>();
+    private final BlockingQueue<Reply> replies = new LinkedBlockingQueue<>();
+    private int pending;
+
+    /** @param wait how long a node may be silent */
+    Inquiry(ClusterFile file, ServiceCalls calls, Duration wait) {
+        this.file = file;
+        // Without any file it is the usual cluster of this host.
+        this.named = file.namedNodes().isEmpty() ? List.copyOf(file.addresses().addresses().keySet())
+                : file.namedNodes();
+        this.survey = new Survey<>(calls, "the token file", wait, VIEW_BYTES_MAX, JSON::readTree);
+    }
+
+    /** @param patient whether to wait for every node, also when enough have answered */
+    Roster run(boolean patient) throws InterruptedException {
+        named.forEach(node -> ask(asInFile(node).http()));
+        OptionalLong endNanos = OptionalLong.empty();
+        while (true) {
+            Roster roster = roster();
+            roster.members().forEach(member -> ask(member.http()));
+            if (pending == 0) {
+                return roster;
+            }
+            if (patient || !roster.suffices()) {
+                endNanos = OptionalLong.empty();
+            } else if (endNanos.isEmpty()) {
+                endNanos = OptionalLong.of(System.nanoTime() + GRACE_NANOS);
+            }
+            Reply reply = endNanos.isEmpty() ? replies.take()
+                    : replies.poll(endNanos.getAsLong() - System.nanoTime(), TimeUnit.NANOSECONDS);
+            if (reply == null) {
+                return roster;
+            }
+            pending--;
+            answers.put(reply.http(), ofThisCluster(reply.answer()));
+        }
+    }
+
+    private void ask(PeerAddress http) {
+        if (answers.putIfAbsent(http, NOT_YET) != null) {
+            return;
+        }
+        pending++;
+        Thread.ofVirtual().start(() -> {
+            Survey.Answer<JsonNode> answer;
+            try {
+                answer = survey.ask(List.of(http)).getFirst();
+            } catch (InterruptedException _) {
+                answer = without("was not waited for");
+            }
+            replies.add(new Reply(http, answer));
+        });
+    }
+
+    private static Survey.Answer<JsonNode> without(String problem) {
+        return new Survey.Answer<>(null, problem, 0, false, System.nanoTime());
+    }
+
+    /** A file without a name has always served the commands that only use HTTP, whatever the cluster is called. */
+    private Survey.Answer<JsonNode> ofThisCluster(Survey.Answer<JsonNode> answer) {
+        JsonNode view = answer.view();
+        String own = file.values().find(PaxosProperties.CLUSTER_NAME);
+        String name = view == null ? null : view.at("/cluster/name").asString(null);
+        return own == null || name == null || name.equals(own) ? answer
+                : without(Roster.OF_ANOTHER_CLUSTER + "'" + name + "', and the file names '" + own + "'");
+    }
+
+    private Roster roster() {
+        JsonNode informed = informed();
+        List<Sighting> inFile = named.stream().map(this::asInFile).toList();
+        List<Sighting> members = new ArrayList<>();
+        for (NodeId node : members(informed)) {
+            Sighting member = locate(node, informed);
+            if (member == null) {
+                return new Roster(file, MissingNode.getInstance(), inFile, List.of());
+            }
+            members.add(member);
+        }
+        return members.isEmpty() ? new Roster(file, MissingNode.getInstance(), inFile, List.of())
+                : new Roster(file, informed, members, inFile.stream()
+                        .filter(one -> members.stream().noneMatch(member -> member.node().equals(one.node())))
+                        .toList());
+    }
+
+    /** Returns the view with the newest membership. Numbers count within a log, so a log that another continues is left out. */
+    private JsonNode informed() {
+        List<JsonNode> views = answers.values().stream().map(Survey.Answer::view).filter(Objects::nonNull)
+                .filter(view -> view.path("cluster").has("members")).toList();
+        List<Continuation> continuations = views.stream().map(view -> view.at("/cluster/continues").asString(""))
+                .filter(text -> !text.isEmpty()).map(Continuation::parse).toList();
+        return views.stream().max(Comparator.<JsonNode, Boolean>comparing(view -> !hasEnded(view, continuations))
+                .thenComparingInt(view -> view.at("/cluster/members/number").asInt(0))
+                .thenComparing(view -> view.at("/roles/acceptor/status").asString("").equals("VOTING")))
+                .orElse(MissingNode.getInstance());
+    }
+
+    private static boolean hasEnded(JsonNode view, List<Continuation> continuations) {
+        String log = view.at("/cluster/log").asString("");
+        return !log.isEmpty() && continuations.stream().anyMatch(former -> former.ends(LogId.parse(log)));
+    }
+
+    private Set<NodeId> members(JsonNode informed) {
+        Set<NodeId> nodes = new TreeSet<>(
+                Comparator.<NodeId>comparingInt(node -> SEPARATE.indexOf(node.type())).thenComparingInt(NodeId::id));
+        JsonNode members = informed.at("/cluster/members");
+        if (informed.at("/cluster/replicas").asBoolean(false)) {
+            members.path("acceptors").forEach(id -> nodes.add(NodeId.of(NodeType.REPLICA, id.asInt())));
+            return nodes;
+        }
+        for (NodeType type : SEPARATE) {
+            members.path(type.label() + "s").forEach(id -> nodes.add(NodeId.of(type, id.asInt())));
+        }
+        if (!nodes.isEmpty() && members.path("number").asInt(0) <= 1) {
+            // Until members change, each node has its own list of proposers and learners, and so has the file.
+            named.stream()
+                    .filter(node -> node.type() == NodeType.PROPOSER || node.type() == NodeType.LEARNER)
+                    .filter(node -> !isAnother(asInFile(node).http(), node)).forEach(nodes::add);
+        }
+        return nodes;
+    }
+
+    /**
+     * Returns where a member is; null if nobody says. An address in the log holds. Otherwise the file comes first, since it may reach
+     * the member by another way than the other members do.
+     */
+    private @Nullable Sighting locate(NodeId node, JsonNode informed) {
+        Sighting inFile = named.contains(node) ? asInFile(node) : null;
+        PeerAddress told = addressIn(informed, node);
+        if (told == null || inFile != null && inFile.udp().equals(told)) {
+            return inFile;
+        }
+        boolean placed = informed.at("/cluster/members/placed").valueStream()
+                .anyMatch(name -> name.asString("").equals(node.toString()));
+        Sighting asTold = sighting(node, told, usualHttp(told));
+        if (inFile == null || placed || isAnother(inFile.http(), node)) {
+            return asTold;
+        }
+        return inFile.isSilent() && !asTold.isSilent() ? asTold : inFile;
+    }
+
+    /** Returns where a node sends a member's datagrams; null if it does not say. Earlier versions list only their peers. */
+    static @Nullable PeerAddress addressIn(JsonNode view, NodeId node) {
+        String address = view.at("/cluster/members/addresses/" + node).asString(view.path("peers").valueStream()
+                .filter(peer -> peer.path("node").asString("").equals(node.toString()))
+                .map(peer -> peer.path("configured").asString("")).findAny().orElse(""));
+        return address.isEmpty() ? null : PeerAddress.parse(address);
+    }
+
+    private static PeerAddress usualHttp(PeerAddress udp) {
+        try {
+            return new PeerAddress(udp.host(), udp.port() + NodeType.HTTP_ABOVE_UDP);
+        } catch (IllegalArgumentException _) {
+            // No port lies that far above this one, so the node counts as silent.
+            return udp;
+        }
+    }
+
+    private Sighting asInFile(NodeId node) {
+        PeerAddress udp = Objects.requireNonNull(file.addresses().addresses().get(node));
+        try {
+            return sighting(node, udp, file.http(node));
+        } catch (IllegalArgumentException _) {
+            return sighting(node, udp, usualHttp(udp));
+        }
+    }
+
+    private Sighting sighting(NodeId node, PeerAddress udp, PeerAddress http) {
+        return new Sighting(node, udp, http, isAnother(http, node) ? without("is not there: " + nameAt(http) + " is")
+                : answers.getOrDefault(http, NOT_YET));
+    }
+
+    private boolean isAnother(PeerAddress http, NodeId node) {
+        return !nameAt(http).isEmpty() && !nameAt(http).equals(node.toString());
+    }
+
+    private String nameAt(PeerAddress http) {
+        JsonNode view = answers.getOrDefault(http, NOT_YET).view();
+        return view == null ? "" : view.at("/node/name").asString("");
+    }
+}

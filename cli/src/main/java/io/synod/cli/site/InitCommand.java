@@ -1,0 +1,155 @@
+package io.synod.cli.site;
+
+import io.synod.cli.shared.ClusterOption;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Roster;
+import io.synod.cli.shared.TextTable;
+import io.synod.cluster.ClusterFile;
+import io.synod.cluster.Ranges;
+import io.synod.protocol.NodeId;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.Quorums;
+import io.synod.udp.PeerAddress;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code synod init}: writes keys, tokens and a folder for each host of a cluster of replicas. */
+@Command(name = "init", description = {
+        "Writes keys, tokens and a folder for each host of a new cluster of replicas.",
+        "Copy each folder to its host, and run its script install there. Commands then take --cluster DIR/cluster.yml.",
+        "--add and --refresh ask the running cluster who its members are."
+})
+public final class InitCommand implements Callable<Integer> {
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
+    private static final Pattern HOST = Pattern.compile("[A-Za-z0-9:][A-Za-z0-9.:_-]*");
+    private static final int PORT_MAX = 65_535;
+
+    @Parameters(index = "0", paramLabel = "DIR", description = "where the files are, or are to be")
+    private Path directory = Path.of("cluster");
+
+    @Parameters(index = "1..*", paramLabel = "HOST",
+            description = "a name or address by which the others reach a host; HOST:PORT for another UDP port than 7500 + id")
+    private List<String> hosts = new ArrayList<>();
+
+    @Option(names = "--name", paramLabel = "NAME", description = "the name of a new cluster (default: that of DIR)")
+    private @Nullable String name;
+
+    @Option(names = "--add", paramLabel = "HOST",
+            description = "write the folder of one more host, for synod members add or replace")
+    private @Nullable String added;
+
+    @Option(names = "--refresh",
+            description = "write the folders of all members anew, after keys, tokens or replica.yml in DIR have changed")
+    private boolean refresh;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException {
+        if (Stream.of(!hosts.isEmpty(), added != null, refresh).filter(given -> given).count() != 1) {
+            throw new CommandFailure(ExitStatus.USAGE,
+                    "init takes either the hosts of a new cluster, --add or --refresh");
+        }
+        if (name != null && hosts.isEmpty()) {
+            throw new CommandFailure(ExitStatus.USAGE, "--name is given, and the cluster has its name; leave it out");
+        }
+        String host = added;
+        if (host != null) {
+            add(host);
+        } else if (refresh) {
+            Site site = Site.in(directory);
+            print(site.refresh(roster(site)), "Copy each folder to its host, and run there as root: sh FOLDER/install");
+        } else {
+            print(Site.create(directory, clusterName(), addresses()),
+                    "Copy each folder to its host, and run there as root: sh FOLDER/install [PACKAGE.deb]",
+                    "Then: synod status --cluster " + Site.in(directory).clusterFile());
+        }
+        return ExitStatus.OK.code();
+    }
+
+    private void add(String host) throws IOException {
+        var _ = address(host, 0);
+        Site site = Site.in(directory);
+        Site.Folder folder = site.add(roster(site), id -> address(host, id));
+        String members = "synod members --cluster " + site.clusterFile();
+        print(List.of(folder), "Copy the folder to its host, and run there as root: sh FOLDER/install [PACKAGE.deb]",
+                "Then: " + members + " add replica " + folder.id() + " " + folder.address(),
+                "  or: " + members + " replace replica ID " + folder.address());
+    }
+
+    private static Roster roster(Site site) {
+        ClusterFile file = ClusterOption.readElsewhere(site.clusterFile());
+        Roster roster = Roster.find(file, file.calls(null)).requireReached();
+        if (!roster.isTold()) {
+            throw new CommandFailure(ExitStatus.UNREACHABLE, "nobody says who the members are; synod status --cluster "
+                    + site.clusterFile() + " says why");
+        }
+        return roster;
+    }
+
+    private String clusterName() {
+        String called = name != null ? name : String.valueOf(directory.toAbsolutePath().normalize().getFileName());
+        if (!NAME.matcher(called).matches()) {
+            throw new CommandFailure(ExitStatus.USAGE, "the cluster's name is '" + called
+                    + "'; must be letters, digits, dots, dashes and underscores, and --name gives it");
+        }
+        return called;
+    }
+
+    private List<PeerAddress> addresses() {
+        Ranges.within("the number of hosts", hosts.size(), 1, Quorums.ACCEPTORS_MAX);
+        List<PeerAddress> addresses = new ArrayList<>();
+        for (String host : hosts) {
+            PeerAddress address = address(host, addresses.size());
+            if (addresses.contains(address)) {
+                throw new CommandFailure(ExitStatus.USAGE,
+                        address + " is given twice; an address belongs to one replica");
+            }
+            addresses.add(address);
+        }
+        return addresses;
+    }
+
+    /** Reads a host, with a port or without. Several colons without brackets make an IPv6 address. */
+    private static PeerAddress address(String text, int id) {
+        try {
+            boolean hasPort = text.contains("]:") || text.contains(":") && text.indexOf(':') == text.lastIndexOf(':');
+            PeerAddress address = hasPort ? PeerAddress.parse(text)
+                    : new PeerAddress(text.replaceFirst("^\\[(.*)]$", "$1"), NodeType.REPLICA.udpPort(id));
+            if (HOST.matcher(address.host()).matches() && address.port() + NodeType.HTTP_ABOVE_UDP <= PORT_MAX) {
+                return address;
+            }
+        } catch (IllegalArgumentException _) {
+            // It is refused below.
+        }
+        throw new CommandFailure(ExitStatus.USAGE,
+                "'" + text + "' is no host; must be a name or an address, or HOST:PORT"
+                        + " with a port up to " + (PORT_MAX - NodeType.HTTP_ABOVE_UDP));
+    }
+
+    private void print(List<Site.Folder> folders, String... next) {
+        TextTable table = new TextTable("FOLDER", "SERVICE", "UDP", "HTTP");
+        folders.forEach(folder -> table.row(folder.path(), NodeId.of(NodeType.REPLICA, folder.id()), folder.address(),
+                folder.address().port() + NodeType.HTTP_ABOVE_UDP));
+        table.print(spec.commandLine().getOut());
+        PrintWriter err = spec.commandLine().getErr();
+        Stream.of(next).forEach(err::println);
+        err.flush();
+    }
+}
