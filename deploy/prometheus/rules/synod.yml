@@ -159,3 +159,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} changes of who leads within five minutes"
+
+      # A consumer reads from any learner that has its position, so the learner that keeps the most counts.
+      - alert: SynodConsumerNearRetention
+        expr: min by (cluster, consumer) (paxos_consumer_retention_used) > 0.5
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "What {{ $labels.consumer }} has not read takes {{ $value | humanizePercentage }} of the retention; at 100% it is dropped"

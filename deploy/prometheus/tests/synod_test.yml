@@ -483,3 +483,20 @@ tests:
         exp_alerts:
           - exp_labels: {severity: "warning"}
             exp_annotations: {summary: "10 changes of who leads within five minutes"}
+
+  # A consumer is safe while one learner keeps enough.
+  - interval: 1m
+    input_series:
+      - series: 'paxos_consumer_retention_used{instance="learner-0", consumer="billing"}'
+        values: '0.9x10'
+      - series: 'paxos_consumer_retention_used{instance="learner-1", consumer="billing"}'
+        values: '0.3x4 0.6x5'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: SynodConsumerNearRetention
+        exp_alerts: []
+      - eval_time: 8m
+        alertname: SynodConsumerNearRetention
+        exp_alerts:
+          - exp_labels: {severity: "warning", consumer: "billing"}
+            exp_annotations: {summary: "What billing has not read takes 60% of the retention; at 100% it is dropped"}

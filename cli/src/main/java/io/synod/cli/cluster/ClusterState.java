@@ -1,5 +1,7 @@
 package io.synod.cli.cluster;
 
+import tools.jackson.databind.node.MissingNode;
+
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Roster;
@@ -139,7 +141,8 @@ record ClusterState(List<ServiceState> services, Quorums quorums, List<ServiceNa
     /** What should be said beside the table, a sentence each. */
     List<String> notes() {
         List<String> notes = new ArrayList<>(new ClusterNotes(services).lines());
-        boolean elsewhere = services.stream().allMatch(ServiceState::isElsewhere);
+        notes.addAll(consumers());
+boolean elsewhere = services.stream().allMatch(ServiceState::isElsewhere);
         for (ServiceName service : former) {
             String named = service.type() + " " + service.id();
             notes.add(service + " is no member of the cluster: "
@@ -149,7 +152,16 @@ record ClusterState(List<ServiceState> services, Quorums quorums, List<ServiceNa
         return notes;
     }
 
-    /** Prints a line for each process, and below the table what is wrong with any. */
+    /** Returns a sentence about the consumers that are furthest behind, as the most advanced learner has them; none without consumers. */
+private List<String> consumers() {
+JsonNode log = services.stream().max(Comparator.comparingLong(ServiceState::delivered)).map(service -> service.view().path("log")).orElse(MissingNode.getInstance());
+List<String> first = log.path("consumers").valueStream().limit(3)
+.map(one -> ServiceReport.quoted(one.path("name").asString()) + " " + one.path("valuesBehind").asString("?")).toList();
+int others = log.path("consumerCount").asInt(0) - first.size();
+return first.isEmpty() ? List.of() : List.of("Values before consumers: " + String.join(", ", first) + (others > 0 ? "; 'synod consumers' lists " + others + " more" : ""));
+}
+
+/** Prints a line for each process, and below the table what is wrong with any. */
     void print(PrintWriter out) {
         ClusterReport report = report();
         TextTable table = new TextTable("ROLE", "ID", "PID", "STATE", "LEADER", "INSTANCE", "STORED", "TRIMMED", "LAG");

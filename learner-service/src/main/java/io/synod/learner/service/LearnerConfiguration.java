@@ -98,6 +98,11 @@ public class LearnerConfiguration {
     }
 
     @Bean
+ConsumerMetrics consumerMetrics(LearnerPart learner) {
+return new ConsumerMetrics(learner.summaries());
+}
+
+@Bean
     PageLimit pageLimit() {
         return new PageLimit(PageRooms.USUAL);
     }

@@ -86,7 +86,7 @@ class NodeObservabilityConfiguration {
 
     @Bean
     PaxosEndpoint paxosEndpoint(ServerNode node, ClientServices clientServices) {
-        return new PaxosEndpoint(new NodeReport(node.core(), node.transport(), node.views(),
+        return new PaxosEndpoint(new NodeReport(node,
                 () -> clientServices.get().stream().map(PeerAddress::toString).toList()));
     }
 }

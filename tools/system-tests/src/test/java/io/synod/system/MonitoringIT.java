@@ -112,7 +112,8 @@ class MonitoringIT {
         try (ProcessCluster cluster = ProcessCluster.up(directory, "--proposers", "2", "--learners", "2");
                 PrometheusProcess prometheus = PrometheusProcess.start(directory.resolve("prometheus"), cluster);
                 HttpLoad load = new HttpLoad(cluster)) {
-            PrometheusApi api = prometheus.api();
+            cluster.synod().run("consumers", "set", "billing", "latest").requireOk();
+PrometheusApi api = prometheus.api();
             for (String service : cluster.services()) {
                 Await.until(service + " is scraped", SOON, () -> api.value("up{instance=\"" + service + "\"}") == 1);
             }

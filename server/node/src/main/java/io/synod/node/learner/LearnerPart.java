@@ -73,6 +73,7 @@ public final class LearnerPart implements RolePart {
     private final ReadPoints readPoints;
     private final StreamIndex index;
     private final Consumers consumers;
+private final LogSummaries summaries;
     private final StreamChecks streamChecks;
     private final Trims trims;
     private final Backups backups;
@@ -106,8 +107,10 @@ public final class LearnerPart implements RolePart {
                 checkpoints.store() == null ? null : description.learnerDirectory().resolve(StreamIndex.DIRECTORY));
         log.selectBy(index::select);
         PropertyValues properties = description.properties();
-        this.consumers = new Consumers(role, loop, log, index, checkpoints.store() != null ? retention(properties)
-                : new Retention(properties.get(MEMORY_INSTANCES), properties.get(MEMORY_BYTES), Long.MAX_VALUE));
+        Retention kept = checkpoints.store() != null ? retention(properties)
+: new Retention(properties.get(MEMORY_INSTANCES), properties.get(MEMORY_BYTES), Long.MAX_VALUE);
+this.consumers = new Consumers(role, loop, log, index, kept);
+this.summaries = new LogSummaries(consumers, log, store, kept);
         this.streamChecks = new StreamChecks(log, index, consumers, readPoints);
         LearnerSettings settings = settings(description);
         // No acceptor takes a learner for gone before its lease is over.
@@ -256,7 +259,11 @@ public final class LearnerPart implements RolePart {
         return states;
     }
 
-    public Consumers consumers() {
+    public LogSummaries summaries() {
+return summaries;
+}
+
+public Consumers consumers() {
         return consumers;
     }
 

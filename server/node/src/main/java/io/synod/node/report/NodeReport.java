@@ -1,5 +1,9 @@
 package io.synod.node.report;
 
+import io.synod.node.learner.LogSummaries;
+import io.synod.node.learner.LogSummary;
+import io.synod.node.ServerNode;
+
 import io.synod.cluster.KeyFile;
 import io.synod.cluster.KeyFollower;
 import io.synod.node.part.NodeCore;
@@ -38,9 +42,13 @@ public final class NodeReport {
     /** A loop that is well comes round about every second; one that has not for this long is stuck. */
     public static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** All that is shown. {@link NodeJson} writes it. */
+    /**
+ * All that is shown. {@link NodeJson} writes it.
+ *
+ * @param log null for a node without a learner
+ */
     public record Descriptor(NodeInfo node, ClusterInfo cluster, LoopInfo loop, TransportInfo transport,
-            List<PeerInfo> peers, @Nullable Long viewAgeMillis, Map<String, Object> roles) {}
+            List<PeerInfo> peers, @Nullable Long viewAgeMillis, Map<String, Object> roles, @Nullable LogSummary log) {}
 
     /** Who this node is; the incarnation in hexadecimal, and the protocol levels that it speaks. */
     public record NodeInfo(String role, int id, String name, String incarnation, Levels levels) {}
@@ -94,21 +102,21 @@ public final class NodeReport {
     private final PeerDirectory peers;
     private final NodeViews views;
     private final KeyFollower keys;
+private final @Nullable LogSummaries summaries;
     private final Supplier<List<String>> clientServices;
 
-    public NodeReport(NodeCore core, UdpTransport transport, NodeViews views) {
-        this(core, transport, views, List::of);
-    }
-
     /** @param clientServices tells where client-services answer over HTTP at present */
-    public NodeReport(NodeCore core, UdpTransport transport, NodeViews views, Supplier<List<String>> clientServices) {
-        this.clientServices = clientServices;
+public NodeReport(ServerNode server, Supplier<List<String>> clientServices) {
+NodeCore core = server.core();
+UdpTransport transport = server.transport();
+this.summaries = core.description().has(RoleType.LEARNER) ? server.learner().summaries() : null;
+this.clientServices = clientServices;
         this.description = core.description();
         this.node = core.node();
         this.loop = core.loop();
         this.endpoint = transport.endpoint();
         this.peers = transport.peers();
-        this.views = views;
+        this.views = server.views();
         this.keys = core.keys();
     }
 
@@ -118,10 +126,11 @@ public final class NodeReport {
         if (current != null) {
             current.roles().forEach((role, view) -> roles.put(role.name().toLowerCase(Locale.ROOT), view));
         }
-        return new Descriptor(nodeInfo(), clusterInfo(current), loopInfo(current), transportInfo(),
+        LogSummaries.Recent recent = summaries == null ? null : summaries.recent();
+return new Descriptor(nodeInfo(), clusterInfo(current), loopInfo(current), transportInfo(),
                 peers.peers().stream().filter(peer -> !peer.node().equals(node.settings().nodeId())).map(this::peerInfo)
                         .toList(),
-                current == null ? null : TimeUnit.NANOSECONDS.toMillis(current.ageNanos()), roles);
+                current == null ? null : TimeUnit.NANOSECONDS.toMillis(current.ageNanos()), roles, recent == null ? null : recent.summary());
     }
 
     private NodeInfo nodeInfo() {

@@ -1,5 +1,7 @@
 package io.synod.embedded.internal.http;
 
+import java.util.List;
+
 import io.synod.cluster.HttpStreamCalls;
 import io.synod.learner.peer.PeerServer;
 import io.synod.learner.storage.Checkpoint;
@@ -43,7 +45,7 @@ final class Routes {
     Routes(ServerNode node, Subscribers subscribers, long silenceNanosMax) {
         this.node = node;
         this.learner = node.learner();
-        this.report = new NodeReport(node.core(), node.transport(), node.views());
+        this.report = new NodeReport(node, List::of);
         this.pages = new ValuePages(learner.log(), subscribers.watch());
         this.subscribers = subscribers;
         this.silenceNanosMax = silenceNanosMax;
