@@ -1,5 +1,7 @@
 package io.synod.cli;
 
+import io.synod.cli.log.ConsumersCommand;
+
 import io.synod.cli.cluster.DemoCommand;
 import io.synod.cli.cluster.LogsCommand;
 import io.synod.cli.cluster.MembersCommand;
@@ -67,7 +69,7 @@ public final class SynodCommand implements Runnable {
     private static final List<Class<?>> COMMANDS = List.of(DemoCommand.class, UpCommand.class, InitCommand.class,
             StartCommand.class,
             StopCommand.class, RestartCommand.class, StatusCommand.class, MembersCommand.class, UpgradeCommand.class,
-            LogsCommand.class, SubmitCommand.class, TailCommand.class, TrimCommand.class, ObjectsCommand.class,
+            LogsCommand.class, SubmitCommand.class, TailCommand.class, TrimCommand.class, ConsumersCommand.class, ObjectsCommand.class,
             RejoinCommand.class,
             RecoverCommand.class, BackupCommand.class, RestoreCommand.class, KeygenCommand.class, BenchCommand.class,
             KclientCommand.class, LearnerCommand.class, SimulatePlaceholder.class, TokenCommand.class, RunCommand.class,

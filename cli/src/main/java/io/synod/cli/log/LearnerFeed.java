@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class LearnerFeed implements AutoCloseable {
 
     private final ServiceCalls calls;
+private final List<String> streams;
     /** The learners that have failed at {@link #failedAt}. None is tried twice at one position. */
     private final Set<PeerAddress> failed = new HashSet<>();
     private String failedAt = "";
@@ -27,13 +28,16 @@ final class LearnerFeed implements AutoCloseable {
 
     /**
      * @param from where to begin, as {@code --from} says it
-     * @param cluster leads to the other learners; null to stay with this one
+     * @param streams names and prefixes; none for all values
+* @param cluster leads to the other learners; null to stay with this one
      */
-    LearnerFeed(Rest learner, ServiceCalls calls, String from, @Nullable ClusterFile cluster) {
+    LearnerFeed(Rest learner, ServiceCalls calls, String from, List<String> streams, @Nullable ClusterFile cluster) {
+this.streams = streams;
         this.learner = learner;
         this.calls = calls;
         this.cluster = cluster;
         this.feed = LogFeed.at(only(learner), null, from);
+feed.filter(streams);
     }
 
     private Learners only(Rest one) {
@@ -71,12 +75,9 @@ final class LearnerFeed implements AutoCloseable {
         learner = Objects.requireNonNull(successor);
         successor = null;
         feed.close();
-        String[] position = feed.from().split(":", -1);
         // With the log's id the successor refuses a position of another log.
-        feed = feed.log().isKnown() && position.length == 2
-                ? LogFeed.at(only(learner), null, feed.log(), Long.parseLong(position[0]),
-                        Integer.parseInt(position[1]))
-                : LogFeed.at(only(learner), null, feed.from());
+feed = LogFeed.inLog(only(learner), feed.log(), feed.from());
+feed.filter(streams);
     }
 
     @Override

@@ -1,5 +1,11 @@
 package io.synod.cli.log;
 
+import io.synod.protocol.stream.LabeledValue;
+import io.synod.protocol.stream.Labels;
+import io.synod.internal.read.LogPages;
+import org.jspecify.annotations.Nullable;
+import io.synod.protocol.stream.Place;
+
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Rest;
@@ -39,14 +45,30 @@ final class LogPrinter implements LogFeed.Consumer {
      */
     record Options(boolean follow, long limit, ValueFormat format) {}
 
-    private final LearnerFeed source;
+    /** Is told how far the log is printed. */
+@FunctionalInterface
+interface Progress {
+/** @param printed whether values were printed since the last call */
+void reached(Place next, boolean printed) throws InterruptedException;
+}
+
+private final LearnerFeed source;
     private final Options options;
     private final PositionWriter lines;
     private final PrintWriter err;
     private long left;
     private SessionId session = new SessionId(0, 0);
     private long number;
-    private boolean atEnd;
+    private long millis;
+private Labels labels = Labels.NONE;
+
+/** The limit does not split an append, so this says whether the last value that was printed has a successor in one. */
+private boolean isInAppend;
+
+/** Follows the last value that was printed; null if none was since the progress was told. */
+private @Nullable Place printed;
+
+private boolean atEnd;
     private boolean answered;
     /** Counts the connections that ended since the learner last sent something, and for which the learner gave no reason. */
     private int breaks;
@@ -65,10 +87,10 @@ final class LogPrinter implements LogFeed.Consumer {
      *
      * @throws CommandFailure if the learner lacks what was asked for, or if it fails and no other takes over
      */
-    void run() throws IOException, InterruptedException {
+    void run(Progress progress) throws IOException, InterruptedException {
         while (true) {
             try {
-                print();
+                print(progress);
                 return;
             } catch (CommandFailure e) {
                 boolean isOfLearner = e.status() == ExitStatus.UNREACHABLE || e.status() == ExitStatus.FAILED;
@@ -83,15 +105,49 @@ final class LogPrinter implements LogFeed.Consumer {
         }
     }
 
-    private void print() throws IOException, InterruptedException {
+    /** Prints the newest values, the newest first. */
+void runBackwards(LogPages pages) throws IOException, InterruptedException {
+try {
+if (left > 0 && !pages.readBackwards((int) Math.min(left, Integer.MAX_VALUE), this).isComplete()) {
+tellIncomplete();
+}
+lines.flush();
+} catch (UncheckedIOException e) {
+throw e.getCause();
+} catch (Failure e) {
+throw new CommandFailure(e instanceof Failure.LogGone ? ExitStatus.GONE : ExitStatus.FAILED, source.learner().name() + ": " + e.getMessage(), e);
+}
+}
+
+/** Says so if retention has dropped the log's beginning, since a part of a stream must not be taken for the whole (rule T10). */
+void tellIfIncomplete() {
+try {
+if (source.learner().get("/api/values?from=latest", ANSWER_MAX).body().path("firstInstance").asLong(1) > 1) {
+tellIncomplete();
+}
+} catch (IOException e) {
+throw source.learner().unreachable(e);
+}
+}
+
+private void tellIncomplete() {
+tell("has dropped the beginning of the log, so earlier values may be missing");
+}
+
+private void print(Progress progress) throws IOException, InterruptedException {
         try {
-            while (left > 0 && (options.follow || !atEnd)) {
+            while (isInAppend || left > 0 && (options.follow || !atEnd)) {
                 if (source.feed().read(WAIT_NANOS, this)) {
                     answered = true;
                     breaks = 0;
                     told = told.startsWith(PAUSED) ? told : "";
                     lines.flush();
                 }
+Place next = left == 0 ? printed : source.feed().next();
+if (next != null) {
+progress.reached(next, printed != null);
+}
+printed = null;
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -112,23 +168,42 @@ final class LogPrinter implements LogFeed.Consumer {
     }
 
     @Override
-    public void value(long instance, int index, ByteBuffer bytes) {
-        if (left == 0) {
-            return;
-        }
-        left--;
-        told = "";
-        Bytes value = Bytes.read(bytes, bytes.remaining());
+    public void time(long ofInstance) {
+millis = ofInstance;
+}
+
+@Override
+public void labeled(long instance, int index, LabeledValue value) {
+labels = value.labels();
+print(instance, index, value.value(), value.hasMore());
+labels = Labels.NONE;
+}
+
+@Override
+public void value(long instance, int index, ByteBuffer bytes) {
+print(instance, index, Bytes.read(bytes, bytes.remaining()), false);
+}
+
+private void print(long instance, int index, Bytes value, boolean hasMore) {
+if (left == 0 && !isInAppend) {
+return;
+}
+left = Math.max(0, left - 1);
+isInAppend = hasMore;
+printed = new Place(instance, index + 1);
+told = "";
         try {
             switch (options.format) {
                 case TEXT -> lines.write(instance, index, value);
-                case JSON -> lines.writeJson(instance, index, session, number, value);
+                case LONG -> lines.writeLong(instance, index, value, millis, labels);
+case JSON -> lines.writeJson(instance, index, session, number, value, millis, labels);
                 case RAW -> lines.writeLine(value);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        number++;
+        // The values of one append share a number.
+number += hasMore ? 0 : 1;
     }
 
     @Override

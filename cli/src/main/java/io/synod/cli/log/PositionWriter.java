@@ -1,5 +1,9 @@
 package io.synod.cli.log;
 
+import java.io.ByteArrayOutputStream;
+import java.time.Instant;
+import io.synod.protocol.stream.Labels;
+
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
 import java.io.IOException;
@@ -41,7 +45,7 @@ final class PositionWriter {
     }
 
     /** Writes a line with the object that {@code GET /api/values} has for the value. */
-    void writeJson(long instance, int index, SessionId session, long number, Bytes value) throws IOException {
+    void writeJson(long instance, int index, SessionId session, long number, Bytes value, long millis, Labels labels) throws IOException {
         ObjectNode json = JsonNodeFactory.instance.objectNode()
                 .put("instance", instance).put("index", index).put("session", session.toString()).put("number", number);
         try {
@@ -49,8 +53,28 @@ final class PositionWriter {
         } catch (CharacterCodingException _) {
             json.put("value", Base64.getEncoder().encodeToString(value.toByteArray())).put("encoding", "base64");
         }
-        writeLine(Bytes.ofUtf8(ControlCharacters.escapeJson(json.toString())));
+        if (millis != 0) {
+json.put("time", Instant.ofEpochMilli(millis).toString());
+}
+if (!labels.streams().isEmpty()) {
+labels.streams().forEach(json.putArray("streams")::add);
+}
+if (!labels.headers().isEmpty()) {
+labels.headers().forEach(json.putObject("headers")::put);
+}
+writeLine(Bytes.ofUtf8(ControlCharacters.escapeJson(json.toString())));
     }
+
+/** Writes a line with five columns. The headers are a JSON object, so that none of them has a tab. */
+void writeLong(long instance, int index, Bytes value, long millis, Labels labels) throws IOException {
+ObjectNode headers = JsonNodeFactory.instance.objectNode();
+labels.headers().forEach(headers::put);
+ByteArrayOutputStream line = new ByteArrayOutputStream();
+line.writeBytes(((millis == 0 ? "-" : Instant.ofEpochMilli(millis).toString()) + "\t" + (labels.streams().isEmpty() ? "-" : String.join(",", labels.streams())) + "\t"
++ (headers.isEmpty() ? "-" : headers.toString()) + "\t").getBytes(StandardCharsets.UTF_8));
+line.writeBytes(value.toByteArray());
+write(instance, index, Bytes.wrap(line.toByteArray()));
+}
 
     /** Writes bytes and a line feed. */
     synchronized void writeLine(Bytes value) throws IOException {

@@ -1,5 +1,13 @@
 package io.synod.cli.log;
 
+import java.util.ArrayList;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.internal.read.Learners;
+import java.util.List;
+import io.synod.internal.read.LogPages;
+import java.io.PrintWriter;
+import io.synod.protocol.stream.StreamFilter;
+
 import io.synod.cli.shared.ClusterOption;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Rest;
@@ -38,10 +46,10 @@ public final class TailCommand implements Callable<Integer> {
 
     @Option(
             names = "--from",
-            paramLabel = "N|earliest|latest",
+            paramLabel = "N|TIME|earliest|latest",
             defaultValue = "earliest",
             description = {
-                    "Where to begin: an instance, an instance and an index as 42:7, the earliest that is retained, or the",
+                    "Where to begin: an instance, an instance and an index as 42:7, a time as 2026-12-24T18:00:00Z, the earliest that is retained, or the",
                     "present. Default: ${DEFAULT-VALUE}."
             })
     private String from = "earliest";
@@ -49,7 +57,7 @@ public final class TailCommand implements Callable<Integer> {
     @Option(names = {"-f", "--follow"}, description = "Continue as values are delivered, until stopped.")
     private boolean follow;
 
-    @Option(names = {"-n", "--limit"}, paramLabel = "COUNT", description = "Stop after so many values.")
+    @Option(names = {"-n", "--limit"}, paramLabel = "COUNT", description = "Stop after so many values, and the rest of an append.")
     private long limit = Long.MAX_VALUE;
 
     @Option(
@@ -60,23 +68,61 @@ public final class TailCommand implements Callable<Integer> {
 
     @Option(
             names = "--format",
-            paramLabel = "text|json|raw",
+            paramLabel = "text|long|json|raw",
             defaultValue = "text",
-            description = "How to print a value; raw: only its bytes as they are, and a line feed. Default: ${DEFAULT-VALUE}.")
+            description = "How to print a value; long: with time, streams and headers; raw: only its bytes as they are, and a line feed. Default: ${DEFAULT-VALUE}.")
     private ValueFormat format = ValueFormat.TEXT;
 
-    @Override
-    public Integer call() throws IOException, InterruptedException {
-        ClusterFile file = cluster.read();
-        Ranges.atLeast("--limit", limit, 0);
-        ServiceCalls calls = cluster.calls(file);
-        Roster roster = cluster.roster(file);
-        Rest first = new Rest(roster.learner(learner), calls);
-        try (OutputStream out = new FileOutputStream(FileDescriptor.out);
-                LearnerFeed feed = new LearnerFeed(first, calls, from, learner == null ? roster.file() : null)) {
-            new LogPrinter(feed, new LogPrinter.Options(follow, limit, format), new PositionWriter(out),
-                    spec.commandLine().getErr()).run();
-        }
-        return ExitStatus.OK.code();
+    @Option(names = {"-s", "--stream"}, paramLabel = "NAME", description = "Only the values of this stream, or of all that begin as NAME* does. May be repeated.")
+private List<String> streams = new ArrayList<>();
+
+@Option(names = {"-r", "--reverse"}, description = "Begin at the end, and print the newest first.")
+private boolean reverse;
+
+@Option(names = "--consumer", paramLabel = "NAME",
+description = "Go on where this consumer is, and move it each second and at the end. --from holds only for a new consumer.")
+private @Nullable String consumer;
+
+@Override
+public Integer call() throws IOException, InterruptedException {
+Ranges.atLeast("--limit", limit, 0);
+var _ = StreamClient.withinLimits(() -> StreamFilter.of(streams));
+if (reverse && (follow || consumer != null || spec.commandLine().getParseResult().hasMatchedOption("--from"))) {
+throw new CommandFailure(ExitStatus.USAGE, "--reverse takes none of --follow, --consumer and --from");
+}
+String name = consumer;
+if (name == null) {
+print(cluster.read(), from, (_, _) -> {});
+return ExitStatus.OK.code();
+}
+ClusterFile file = cluster.readForDatagrams(spec.commandLine().getErr());
+try (StreamClient client = new StreamClient(file, cluster.calls(file), file.clientSettings())) {
+ConsumerProgress progress = new ConsumerProgress(client, name);
+print(file, progress.from(from), progress);
+progress.store();
+}
+return ExitStatus.OK.code();
+}
+
+private void print(ClusterFile file, String begin, LogPrinter.Progress progress) throws IOException, InterruptedException {
+ServiceCalls calls = cluster.calls(file);
+Roster roster = cluster.roster(file);
+Rest first = new Rest(roster.learner(learner), calls);
+PrintWriter err = spec.commandLine().getErr();
+try (OutputStream out = new FileOutputStream(FileDescriptor.out);
+LearnerFeed feed = new LearnerFeed(first, calls, begin, streams, learner == null ? roster.file() : null)) {
+LogPrinter printer = new LogPrinter(feed, new LogPrinter.Options(follow, limit, format), new PositionWriter(out), err);
+if (reverse) {
+printer.runBackwards(new LogPages(Learners.at(calls, List.of(first.address())), streams));
+return;
+}
+if (!streams.isEmpty() && begin.equals("earliest")) {
+printer.tellIfIncomplete();
+}
+printer.run(progress);
+if (!streams.isEmpty() && limit == Long.MAX_VALUE) {
+err.println("read up to " + feed.feed().from());
+}
+}
     }
 }

@@ -6,7 +6,10 @@ import java.util.Locale;
 enum ValueFormat {
     /** A line with its place, and with control characters made visible. */
     TEXT,
-    /** A line with all that the learner says of it. */
+    /** As {@link #TEXT}, with the time, the streams and the headers before the value. */
+LONG,
+
+/** A line with all that the learner says of it. */
     JSON,
     /** Its bytes as they are, and a line feed. */
     RAW;

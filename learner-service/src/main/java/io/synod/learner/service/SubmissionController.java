@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * {@code POST /api/values} at a learner: hands the value to the first client-service that can be reached, of those that
+ * {@code POST /api/values} and {@code /api/appends} at a learner: hands the value to the first client-service that can be reached, of those that
  * {@code paxos.learner.client-services} names, and its answer back, so that an application need know only one address.
  * The body is passed on as it comes and kept nowhere.
  */
@@ -48,7 +48,7 @@ final class SubmissionController {
         this.calls = calls;
     }
 
-    @PostMapping("/api/values")
+    @PostMapping({"/api/values", "/api/appends"})
     ResponseEntity<?> submit(HttpServletRequest request) throws InterruptedException {
         if (!IdempotencyKeyHeader.isAllowed(request)) {
             return respond(IdempotencyKeyHeader.problem(request));
@@ -66,7 +66,9 @@ final class SubmissionController {
                         service);
             } catch (ConnectException | HttpConnectTimeoutException e) {
                 why = why + (why.isEmpty() ? "" : ", ") + service + " does not answer";
-            } catch (IOException e) {
+            } catch (IllegalArgumentException e) {
+return respond(Problems.of(HttpStatus.BAD_REQUEST, ProblemType.BAD_REQUEST, "the query cannot be read: " + e.getMessage()));
+} catch (IOException e) {
                 ProblemDetail unknown = Problems.of(HttpStatus.GATEWAY_TIMEOUT, ProblemType.UNKNOWN,
                         "the client-service at " + service + " gave no answer (" + e.getMessage()
                                 + "); the value may be decided");
@@ -87,8 +89,10 @@ final class SubmissionController {
             }
         });
         long bytes = request.getContentLengthLong();
-        HttpRequest.Builder builder =
-                HttpRequest.newBuilder(URI.create(calls.scheme() + "://" + service + "/api/values"))
+        String path = request.getRequestURI().endsWith("/appends") ? "/api/appends" : "/api/values";
+String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
+HttpRequest.Builder builder =
+                HttpRequest.newBuilder(URI.create(calls.scheme() + "://" + service + path + query))
                         .timeout(ANSWER_MAX)
                         .POST(bytes < 0
                                 ? body
@@ -96,6 +100,9 @@ final class SubmissionController {
                                         ? HttpRequest.BodyPublishers.noBody()
                                         : HttpRequest.BodyPublishers.fromPublisher(body, bytes));
         calls.authorize(builder);
+if (path.equals("/api/appends") && request.getContentType() != null) {
+builder.header(HttpHeaders.CONTENT_TYPE, request.getContentType());
+}
         String key = IdempotencyKeyHeader.of(request);
         return key == null ? builder.build() : builder.header(IdempotencyKeyHeader.NAME, key).build();
     }
