@@ -1,12 +1,15 @@
 import { call as ask, onToken, token } from './access.js';
 import { Plots } from './plots.js';
 import { Stream } from './stream.js';
+import { clock } from './values.js';
 
 const LOOK_MILLIS = 1000;
 const $ = (id) => document.getElementById(id);
 const count = (n) => (n == null ? '–' : Math.round(n).toLocaleString());
 const millis = (n) => (n == null ? '–' : `${n < 10 ? n.toFixed(2) : Math.round(n)} ms`);
 const words = (text) => String(text ?? '–').toLowerCase().replaceAll('_', ' ');
+const size = (n) => (n >= 2 ** 30 ? `${(n / 2 ** 30).toFixed(1)} GB` : `${count(n / 2 ** 20)} MB`);
+const age = (n) => (n >= 1728e5 ? `${count(n / 864e5)} days` : n >= 72e5 ? `${count(n / 36e5)} hours` : `${count(n / 1e3)} s`);
 const ballot = (b) => (b && b.round ? `${b.round}.${b.proposerId}` : '–');
 
 /** Returns the members that have, or should have, a role. A replica has all three. */
@@ -74,21 +77,35 @@ function show(cluster, now) {
     stored: stored.length ? Math.max(...stored) : null, lacking: lags.length ? Math.max(...lags) : null,
   });
   tables(cluster);
+  consumers(self?.view?.log);
   doable(cluster, learner);
   last = { now, learner };
 }
 
+const acceptorRemark = (role) => (role.status === 'VOTING' ? role.diskNearlyFull && ['warn', 'Its disk is nearly full.'] : ['bad', role.reason]);
+
 function tables(cluster) {
-  table('proposers', ['', 'state', 'ballot', 'in flight', 'queued', 'refused'], withRole(cluster, 'proposer'), (p) => ({
+  const alone = (role) => withRole(cluster, role).filter((m) => m.kind !== 'replica');
+  const replicas = withRole(cluster, 'learner').filter((m) => m.kind === 'replica');
+  table('replicas', ['', 'proposer', 'acceptor', 'learner', 'delivered up to', 'lacks', 'stored'], replicas, (r) => {
+    const { proposer, acceptor, learner } = r.view.roles;
+    return {
+      lead: proposer.state === 'LEADER',
+      cells: [r.node, words(proposer.state), words(acceptor.status), words(learner.state), count(learner.delivered),
+        r.behind ? ['warn', count(r.lag)] : count(r.lag), count(acceptor.storedInstances)],
+      remark: acceptorRemark(acceptor) || (learner.detail && ['bad', learner.detail]),
+    };
+  });
+  table('proposers', ['', 'state', 'ballot', 'in flight', 'queued', 'refused'], alone('proposer'), (p) => ({
     lead: p.role.state === 'LEADER',
     cells: [p.node, words(p.role.state), ballot(p.role.ballot), count(p.role.inFlightInstances), count(p.role.queuedValues),
       count(p.role.counters.rejections)],
   }));
-  table('acceptors', ['', 'state', 'promised', 'stored', 'trimmed up to'], withRole(cluster, 'acceptor'), (a) => ({
+  table('acceptors', ['', 'state', 'promised', 'stored', 'trimmed up to'], alone('acceptor'), (a) => ({
     cells: [a.node, words(a.role.status), ballot(a.role.promised), count(a.role.storedInstances), count(a.role.trimPoint)],
-    remark: a.role.status === 'VOTING' ? a.role.diskNearlyFull && ['warn', 'Its disk is nearly full.'] : ['bad', a.role.reason],
+    remark: acceptorRemark(a.role),
   }));
-  table('learners', ['', 'state', 'delivered up to', 'lacks', 'sessions'], withRole(cluster, 'learner'), (l) => ({
+  table('learners', ['', 'state', 'delivered up to', 'lacks', 'sessions'], alone('learner'), (l) => ({
     cells: [l.node, words(l.role.state), count(l.role.delivered),
       l.behind ? ['warn', count(l.lag)] : count(l.lag), count(l.role.sessions)],
     remark: l.role.detail && ['bad', l.role.detail],
@@ -97,11 +114,29 @@ function tables(cluster) {
     cells: [c.address, c.role.away ? 'idle' : c.role.leader < 0 ? 'none' : c.role.leader,
       count(c.role.counts.decided), count(c.role.counts.refused), count(c.role.counts.unknown)],
   }), 'No client-service is configured here (paxos.learner.client-services), so nothing can be submitted from this page.');
+  const keeping = withRole(cluster, 'learner').map((l) => ({ ...l, role: l.view?.log })).filter((l) => l.role);
+  table('kept', ['', 'first instance', 'its time', 'keeps at most', 'disk free'], keeping, ({ node, role: log }) => ({
+    cells: [node, count(log.firstInstance), clock(log.firstTime),
+      [log.retentionBytes && size(log.retentionBytes), log.retentionInstances && `${count(log.retentionInstances)} instances`,
+        log.retentionAgeMillis && age(log.retentionAgeMillis)].filter(Boolean).join(', ') || 'everything',
+      log.freeBytes == null ? 'in memory' : size(log.freeBytes)],
+  }));
+}
+
+function consumers(log) {
+  const all = (log?.consumers ?? []).map((role) => ({ role }));
+  const others = (log?.consumerCount ?? 0) - all.length;
+  table('consumers', ['', 'position', 'values behind', 'retention used', 'last move'], all, ({ role: c }) => ({
+    cells: [c.name, c.position, count(c.valuesBehind),
+      c.retained ? [c.retentionUsed >= 0.5 ? 'warn' : '', `${count(100 * c.retentionUsed)} %`] : ['bad', 'passed'], clock(c.movedAt)],
+    remark: others > 0 && c === all.at(-1).role && ['', `synod consumers lists ${count(others)} more, which are less far behind.`],
+  }));
 }
 
 /** Fills a table: a row for each member, and one below it for what is to be remarked. */
 function table(id, heads, members, describe, empty) {
   const element = $(id);
+  element.parentElement.hidden = !members.length && !empty;
   const rows = [line('th', heads)];
   for (const member of members) {
     if (member.problem || !member.role) {

@@ -32,10 +32,17 @@ function shown({ value, encoding }) {
   return text.split(UNSEEN).map((part, i) => (i % 2 ? mark([...part].map(nameOf).join('')) : part));
 }
 
+/** The time of day, and the date too where it is not today's. */
+export function clock(time) {
+  if (!time) return '–';
+  const date = new Date(time);
+  return date.toDateString() === new Date().toDateString() ? date.toLocaleTimeString() : date.toLocaleString();
+}
+
 /** A row of the list. */
 export function row(value) {
   const tr = document.createElement('tr');
-  const cells = [open(value, `${value.instance}:${value.index}`), value.session].map((content) => {
+  const cells = [open(value, `${value.instance}:${value.index}`), clock(value.time)].map((content) => {
     const td = document.createElement('td');
     td.append(content);
     return td;
@@ -45,6 +52,16 @@ export function row(value) {
   last.append(...shown(value));
   if (value.value.length > CHARACTERS_SHOWN) {
     last.append('… ', open(value, `all ${bytesOf(value).toLocaleString()} bytes`));
+  }
+  if (value.streams) {
+    const streams = document.createElement('div');
+    streams.className = 'streams';
+    streams.append(...value.streams.map((name) => {
+      const element = document.createElement('bdi');
+      element.append(...shown({ value: name }));
+      return element;
+    }));
+    last.append(streams);
   }
   tr.append(...cells, last);
   return tr;
@@ -70,7 +87,11 @@ function open(value, text) {
   button.addEventListener('click', () => {
     $('whole-title').textContent = `Value ${value.instance}:${value.index}`;
     $('whole-about').textContent = `Number ${value.number} of session ${value.session}, ${bytesOf(value).toLocaleString()} bytes`
-      + `${value.encoding ? ' that are not text, in base64' : ''}.`;
+      + `${value.encoding ? ' that are not text, in base64' : ''}${value.time ? `, at ${value.time}` : ''}.`;
+    const labels = [...(value.streams ?? []).map((name) => `stream ${JSON.stringify(name)}`),
+      ...Object.entries(value.headers ?? {}).map(([name, text]) => `header ${JSON.stringify(name)}: ${JSON.stringify(text)}`)];
+    $('whole-labels').textContent = labels.join('\n');
+    $('whole-labels').hidden = !labels.length;
     $('whole-value').textContent = value.value;
     $('whole-copied').textContent = '';
     $('whole').showModal();
