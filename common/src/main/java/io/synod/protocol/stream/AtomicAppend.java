@@ -46,6 +46,11 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
         StreamLimits.requireAtMost(conditions.size(), StreamLimits.CONDITIONS_MAX, "an append", "conditions");
         moves.forEach(move -> StreamLimits.name("consumer", move.consumer));
         conditions.forEach(condition -> StreamLimits.stream(condition.stream));
+        moves.forEach(move -> {
+            requireInALog(move.from);
+            requireInALog(move.to);
+        });
+        conditions.forEach(condition -> requireInALog(condition.since));
         if (movesOneTwice(moves)) {
             throw new IllegalArgumentException("an append moves one consumer twice; must move each once at most");
         }
@@ -57,6 +62,13 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
             encoded.add(Bytes.wrap(out.array()));
         }
         return new AtomicAppend(hasKey, encoded, List.copyOf(moves), List.copyOf(conditions));
+    }
+
+    private static void requireInALog(Place place) {
+        if (place.instance() < 0 || place.instance() > ProtocolLimits.INSTANCE_MAX || place.index() < 0) {
+            throw new IllegalArgumentException("the position " + place + " is in no log; its instance must be 0 to "
+                    + ProtocolLimits.INSTANCE_MAX + ", and its index 0 or more");
+        }
     }
 
     private static boolean movesOneTwice(List<Move> moves) {
@@ -157,9 +169,7 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
 
     private static Place readPlace(ByteBuffer in) {
         Place place = Place.read(in);
-        if (place.instance() < 0 || place.instance() > ProtocolLimits.INSTANCE_MAX || place.index() < 0) {
-            throw new IllegalArgumentException("the place " + place);
-        }
+        requireInALog(place);
         return place.isNowhere() ? Place.NOWHERE : place;
     }
 
