@@ -37,7 +37,9 @@ public final class ConditionalAppends {
     private final Supplier<LogId> presentLog;
     private final long deadlineNanos;
     private final AtomicLong numbers = new AtomicLong();
-    private volatile boolean isSupported;
+
+    /** The log that is known to have streams; unknown if the submitter had none yet, null until learners have said so. */
+    private volatile @Nullable LogId supported;
 
     /**
      * @param presentLog gives the log that the submitter writes to
@@ -52,12 +54,19 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Makes sure that the cluster has streams (rule T12). Until that is known it asks all learners, and waits for them.
+     * Makes sure that the cluster has streams (rule T12). Until that is known it asks all learners, and waits for them. It asks
+     * again for another log, which may be restored from before the upgrade.
      *
      * @throws StreamCalls.ImpossibleException if it has none, or no learner answers
      */
     public void requireStreams() throws StreamCalls.ImpossibleException, InterruptedException {
-        if (isSupported) {
+        LogId present = presentLog.get();
+        LogId known = supported;
+        if (known != null && (!present.isKnown() || present.equals(known))) {
+            return;
+        }
+        if (known != null && !known.isKnown()) {
+            supported = present;
             return;
         }
         String silent = "";
@@ -80,7 +89,7 @@ public final class ConditionalAppends {
             throw new StreamCalls.ImpossibleException(AppendOutcome.Obstacle.UNAVAILABLE,
                     "no learner says whether the cluster has streams (" + silent + ")");
         }
-        isSupported = true;
+        supported = present;
     }
 
     /**
@@ -109,7 +118,7 @@ public final class ConditionalAppends {
         Bytes named = key != null ? key : Bytes
                 .wrap(ByteBuffer.allocate(1 + Long.BYTES).put(NO_KEY).putLong(numbers.incrementAndGet()).array());
         submitter.submit(append.toBytes(), named, result -> {
-            if (result instanceof ValueOutcome.Refused refused && refused.reason() == RefusalReason.CONFLICT) {
+            if (isConflict(result)) {
                 Thread.ofVirtual().name("synod-conflict").start(() -> explain(append, key, endNanos, outcome));
             } else {
                 outcome.accept(new AppendOutcome.Submitted(result));
@@ -117,14 +126,23 @@ public final class ConditionalAppends {
         });
     }
 
+    private static boolean isConflict(ValueOutcome result) {
+        return result instanceof ValueOutcome.Refused refused && refused.reason() == RefusalReason.CONFLICT;
+    }
+
     private void explain(AtomicAppend append, @Nullable Bytes key, long endNanos, Consumer<AppendOutcome> outcome) {
         try {
             AppendFindings findings = check(LogId.UNKNOWN, append);
             List<AppendOutcome.Conflict> conflicts = conflictsOf(append, findings);
-            if (!conflicts.isEmpty()) {
-                outcome.accept(new AppendOutcome.Conflicting(findings.log(), conflicts));
-            } else {
+            AppendOutcome conflicting = new AppendOutcome.Conflicting(findings.log(), conflicts);
+            if (conflicts.isEmpty()) {
                 attempt(renewed(append, findings, endNanos), key, endNanos, outcome);
+            } else if (key == null) {
+                outcome.accept(conflicting);
+            } else {
+                // What was found may be the work of another copy under this key, which held after this one was refused (rules T4, T7).
+                submitter.submit(append.toBytes(), key, result -> outcome
+                        .accept(isConflict(result) ? conflicting : new AppendOutcome.Submitted(result)));
             }
         } catch (StreamCalls.ImpossibleException e) {
             outcome.accept(e.outcome());
