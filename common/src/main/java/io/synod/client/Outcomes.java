@@ -1,7 +1,6 @@
 package io.synod.client;
 
 import io.synod.protocol.message.KeyLocated;
-
 import io.synod.role.Effects;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;

@@ -7,7 +7,6 @@ import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.stream.Place;
-import io.synod.protocol.stream.StreamLimits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -125,11 +124,6 @@ class LearnerRules {
     /** Returns whether more than learners may buffer waits for values before it (rule L2). */
     boolean exceedsBuffered(long cost) {
         return cost > SessionLimits.BUFFERED_TOTAL_BYTES_MAX;
-    }
-
-    /** Returns of how many streams the last position is remembered. All learners of a log must agree on it (rule T5). */
-    int streamsRemembered() {
-        return StreamLimits.REMEMBERED_STREAMS;
     }
 
     /** Returns the floor after a stream was forgotten that ended at a place: that place, since the stream has a value there (rule T5). */

@@ -379,7 +379,7 @@ final class SessionTable {
     private void judge(AtomicAppend append, LogEntry.Values single, Digest key) {
         if (streams == null) {
             // No stream is remembered yet, so any may have a value just before this place.
-            streams = new StreamTable(new Place(instance, index - 1), rules);
+            streams = new StreamTable(new Place(instance, index - 1), limits, rules);
         }
         StreamTable table = streams;
         boolean holds = table.holds(append);

@@ -144,14 +144,14 @@ final class SnapshotCodec {
         out.putInt(streams.ends().size());
     }
 
-    private static StreamTable streams(ByteBuffer in, LearnerRules rules) {
-        StreamTable streams = new StreamTable(rules.restoredFloor(Place.read(in)), rules);
+    private static StreamTable streams(ByteBuffer in, SessionLimits limits, LearnerRules rules) {
+        StreamTable streams = new StreamTable(rules.restoredFloor(Place.read(in)), limits, rules);
         for (int left = count(in, CONSUMER_BYTES_MIN, StreamLimits.CONSUMERS_MAX); left > 0; left--) {
             byte[] name = new byte[Byte.toUnsignedInt(in.get())];
             in.get(name);
             streams.move(new ConsumerPosition(Bytes.wrap(name).utf8(), Place.read(in), in.getLong()));
         }
-        for (int left = count(in, STREAM_BYTES, rules.streamsRemembered()); left > 0; left--) {
+        for (int left = count(in, STREAM_BYTES, streams.capacity()); left > 0; left--) {
             streams.end(in.getLong(), Place.read(in));
         }
         return streams;
@@ -192,7 +192,7 @@ final class SnapshotCodec {
             for (int left = count(in, KEY_BYTES, limits.keysMax()); left > 0; left--) {
                 keys.add(new Remembered(digest(in), digest(in), in.getLong(), in.getInt(), in.getLong()));
             }
-            StreamTable streams = format == FORMAT_WITH_STREAMS ? streams(in, rules) : null;
+            StreamTable streams = format == FORMAT_WITH_STREAMS ? streams(in, limits, rules) : null;
             if (in.hasRemaining()) {
                 throw new IllegalArgumentException("a snapshot with " + in.remaining() + " bytes too many");
             }

@@ -2,6 +2,7 @@ package io.synod.learner;
 
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Mixing;
+import io.synod.protocol.SessionLimits;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Place;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
  */
 final class StreamTable {
 
+    private final int capacity;
     private final LearnerRules rules;
 
     /** The longest unwritten first. */
@@ -30,9 +32,13 @@ final class StreamTable {
     /** The sum of the hashes of all ends and consumers. */
     private long sum;
 
-    /** @param floor no stream that is not remembered has a value after it */
-    StreamTable(Place floor, LearnerRules rules) {
+    /**
+     * @param floor no stream that is not remembered has a value after it
+     * @param limits those of the genesis entry, so that all learners of a log remember as many streams
+     */
+    StreamTable(Place floor, SessionLimits limits, LearnerRules rules) {
         this.floor = floor;
+        this.capacity = Math.min(StreamLimits.REMEMBERED_STREAMS, limits.keysMax());
         this.rules = rules;
     }
 
@@ -59,6 +65,11 @@ final class StreamTable {
     /** Returns a hash of all that the table has (rule T11). */
     long hash() {
         return hashOf(sum, floor);
+    }
+
+    /** Returns how many streams are remembered at most. */
+    int capacity() {
+        return capacity;
     }
 
     Place floor() {
@@ -99,7 +110,7 @@ final class StreamTable {
     void end(long stream, Place place) {
         Place before = ends.putLast(stream, place);
         sum += hashOf(stream, place) - (before == null ? 0 : hashOf(stream, before));
-        if (ends.size() > rules.streamsRemembered()) {
+        if (ends.size() > capacity) {
             Map.Entry<Long, Place> dropped = ends.pollFirstEntry();
             sum -= hashOf(dropped.getKey(), dropped.getValue());
             floor = rules.floorAfter(floor, dropped.getValue());

@@ -20,7 +20,7 @@ public final class StreamLimits {
     /** How many consumers a log may have (rule T8). */
     public static final int CONSUMERS_MAX = 4_096;
 
-    /** Learners remember the last position of so many streams (rule T5). */
+    /** Learners remember the last position of so many streams, or of as many as the log remembers keys if those are fewer (rule T5). */
     public static final int REMEMBERED_STREAMS = 262_144;
 
     private static final int SHOWN_CHARS_MAX = 40;
