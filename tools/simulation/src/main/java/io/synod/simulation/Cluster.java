@@ -27,6 +27,7 @@ import io.synod.simulation.check.Checks;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.check.FollowedLog;
 import io.synod.simulation.check.RunFailure;
+import io.synod.simulation.check.SubmittedAppends.Verdict;
 import io.synod.simulation.option.ClusterOptions;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.random.SeededRandom;
@@ -180,7 +181,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         hostedRoles.add(HostedRoles.NONE);
         if (type == NodeType.CLIENT) {
             users.add(new User(
-                    id, options.load(), settings.lanes(), events, own.fork("user"), checker.log().submitted(), host));
+                    id, options.load(), settings.lanes(), events, own.fork("user"), checker.log(), host));
         }
     }
 
@@ -510,7 +511,11 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     }
 
     long delivered() {
-        return checker.log().submitted().delivered();
+        return checker.log().submitted().delivered() + checker.log().appends().delivered();
+    }
+
+    Map<Verdict, Long> appendsTold() {
+        return checker.log().appends().told();
     }
 
     private void arrive(Packet packet) {

@@ -1,8 +1,10 @@
 package io.synod.simulation;
 
 import io.synod.simulation.check.RunFailure;
+import io.synod.simulation.check.SubmittedAppends.Verdict;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.world.FaultCounters;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param checks how many checks were made
  * @param decided how many instances were decided, up to the first gap
  * @param delivered how many values were delivered
+ * @param appends how often users were told the outcome of an append, by its verdict
  * @param faults how often each fault was injected
  * @param traceHash a hash over everything that happened; the same for the same seed
  */
@@ -28,5 +31,6 @@ public record Result(
         long checks,
         long decided,
         long delivered,
+        Map<Verdict, Long> appends,
         FaultCounters faults,
         long traceHash) {}

@@ -6,6 +6,7 @@ import io.synod.simulation.option.Options;
 import io.synod.simulation.world.FaultCounters;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -83,7 +84,7 @@ public final class SeedRunner {
         try {
             return Simulation.run(options, roles, null, false);
         } catch (OutOfMemoryError e) {
-            return new Result(options, RunFailure.crash("the simulation", e), true, 0, 0, 0, 0, 0, new FaultCounters(),
+            return new Result(options, RunFailure.crash("the simulation", e), true, 0, 0, 0, 0, 0, Map.of(), new FaultCounters(),
                     0);
         }
     }

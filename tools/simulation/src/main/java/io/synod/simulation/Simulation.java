@@ -86,6 +86,7 @@ public final class Simulation {
                 checks.made(),
                 cluster.decided(),
                 cluster.delivered(),
+                cluster.appendsTold(),
                 faults,
                 trace.hash());
     }

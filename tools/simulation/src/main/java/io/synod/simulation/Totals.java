@@ -1,16 +1,20 @@
 package io.synod.simulation;
 
+import io.synod.simulation.check.SubmittedAppends.Verdict;
 import io.synod.simulation.world.FaultCounters;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** The results of many runs, added up. Not thread-safe. */
 public final class Totals {
 
     private final FaultCounters faults = new FaultCounters();
     private final List<Result> failures = new ArrayList<>();
+    private final Map<Verdict, Long> appends = new EnumMap<>(Verdict.class);
     private long seeds;
     private long halted;
     private long simulatedNanos;
@@ -27,6 +31,7 @@ public final class Totals {
         checks += result.checks();
         decided += result.decided();
         delivered += result.delivered();
+        result.appends().forEach((verdict, count) -> appends.merge(verdict, count, Long::sum));
         faults.add(result.faults());
         if (result.failure() != null) {
             failures.add(result);
@@ -62,6 +67,11 @@ public final class Totals {
         return delivered;
     }
 
+    /** How often users were told the outcome of an append, by its verdict. */
+    public Map<Verdict, Long> appends() {
+        return appends;
+    }
+
     public FaultCounters faults() {
         return faults;
     }
@@ -79,7 +89,7 @@ public final class Totals {
                 seeds:           %,d, of which %,d had to halt
                 simulated time:  %,.1f hours
                 events:          %,d
-                decided:         %,d instances, %,d values
+                decided:         %,d instances, %,d values%s
                 faults injected: %,d (%s)
                 checks made:     %,d""",
                 seeds,
@@ -88,6 +98,7 @@ public final class Totals {
                 events,
                 decided,
                 delivered,
+                appends.isEmpty() ? "" : "; appends " + appends,
                 faults.total(),
                 faults,
                 checks);

@@ -6,7 +6,11 @@ import io.synod.client.ClientOutput;
 import io.synod.client.RefusalReason;
 import io.synod.client.ValueKey;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.stream.Place;
+import io.synod.simulation.check.LogMirror;
 import io.synod.simulation.check.RunFailure;
+import io.synod.simulation.check.SubmittedAppends;
+import io.synod.simulation.check.SubmittedAppends.Attempt;
 import io.synod.simulation.check.SubmittedValues;
 import io.synod.simulation.check.SubmittedValues.Position;
 import io.synod.simulation.check.SubmittedValues.Submission;
@@ -15,14 +19,16 @@ import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.Host;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Submits values through one client, and checks every outcome against the decided log. */
+/** Submits values and appends through one client, and checks every outcome against the decided log. */
 final class User {
 
     /** A user with this many open values waits, so that a healed cluster has a bounded amount to work off. */
@@ -31,14 +37,19 @@ final class User {
     /** One of this many of the newest values under keys may be submitted again. */
     private static final int KEYS_RETRIED = 6;
 
+    private record Serial(int lane, long serial) {}
+
     private final int index;
     private final WorkloadOptions load;
     private final EventQueue events;
     private final SeededRandom random;
     private final SubmittedValues submitted;
+    private final SubmittedAppends appends;
+    private final AppendMaker appendMaker;
     private final Host host;
     private final int lanes;
     private final List<TreeMap<Long, Submission>> open = new ArrayList<>();
+    private final Map<Serial, Attempt> openAppends = new HashMap<>();
     private @Nullable Client client;
     private boolean resting;
 
@@ -48,14 +59,16 @@ final class User {
             int lanes,
             EventQueue events,
             SeededRandom random,
-            SubmittedValues submitted,
+            LogMirror log,
             Host host) {
         this.index = index;
         this.load = load;
         this.lanes = lanes;
         this.events = events;
         this.random = random;
-        this.submitted = submitted;
+        this.submitted = log.submitted();
+        this.appends = log.appends();
+        this.appendMaker = new AppendMaker(load.streams(), random.fork("appends"), log);
         this.host = host;
         for (int lane = 0; lane < lanes; lane++) {
             open.add(new TreeMap<>());
@@ -66,9 +79,9 @@ final class User {
         return host;
     }
 
-    /** How many values have no outcome yet. */
+    /** How many values and appends have no outcome yet. */
     int openCount() {
-        return open.stream().mapToInt(TreeMap::size).sum();
+        return open.stream().mapToInt(TreeMap::size).sum() + openAppends.size();
     }
 
     /** How many of them have no idempotency key. */
@@ -100,6 +113,7 @@ final class User {
     /** The client is down and reports no more outcomes. */
     void clientDown() {
         client = null;
+        openAppends.clear();
         for (TreeMap<Long, Submission> lane : open) {
             lane.values().forEach(submitted::lost);
             lane.clear();
@@ -108,6 +122,13 @@ final class User {
 
     private void act() {
         if (resting) {
+            return;
+        }
+        if (appendMaker.isDue() && openCount() < OPEN_MAX) {
+            for (int left = random.pick(1, 1, 2, 4); left > 0; left--) {
+                append();
+            }
+            events.after(random.exponential(load.intervalNanosMean()), this::act);
             return;
         }
         if (load.keyedShare() > 0 && random.chance(load.keyedShare()) && openCount() < OPEN_MAX) {
@@ -137,7 +158,7 @@ final class User {
         int lane = random.between(0, lanes - 1);
         List<Submission> submissions = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            submissions.add(submitted.submit(index, lengths.getAsInt(), events.nowNanos()));
+            submissions.add(submitted.submit(index, lengths.getAsInt(), appendMaker.streamsOfAValue(), events.nowNanos()));
         }
         // A task is dropped when its host goes down, so the client is still the same.
         host.execute((nowNanos, effects) -> submit(target, lane, submissions, nowNanos));
@@ -155,7 +176,7 @@ final class User {
                 newest.isEmpty() || random.chance(0.4) ? null : random.pick(newest.toArray(Submission[]::new));
         Submission submission;
         if (before == null) {
-            submission = submitted.submitUnderNewKey(index, valueBytes(), events.nowNanos());
+            submission = submitted.submitUnderNewKey(index, valueBytes(), appendMaker.streamsOfAValue(), events.nowNanos());
         } else if (random.chance(0.8)) {
             submission = submitted.submitAgain(before, index, events.nowNanos());
         } else {
@@ -166,6 +187,23 @@ final class User {
                 target.submit(lane, ValueKey.of(key, submission.value()), submission.value(), nowNanos),
                 lane,
                 List.of(submission)));
+    }
+
+    /** Submits an append, if the client is up. */
+    private void append() {
+        Client target = client;
+        if (target == null) {
+            return;
+        }
+        int lane = random.between(0, lanes - 1);
+        Attempt attempt = appendMaker.next();
+        host.execute((nowNanos, _) -> {
+            Admission admission =
+                    target.submit(lane, ValueKey.of(attempt.key(), attempt.bytes()), attempt.bytes(), nowNanos);
+            if (admission.isTaken()) {
+                openAppends.put(new Serial(lane, admission.firstSerial()), attempt);
+            }
+        });
     }
 
     private int valueBytes() {
@@ -194,21 +232,33 @@ final class User {
             case ClientOutput.Decided decided -> {
                 for (int i = 0; i < decided.count(); i++) {
                     int at = decided.firstIndex() < 0 ? Position.INDEX_UNKNOWN : decided.firstIndex() + i;
-                    submitted.decided(
-                            take(decided.lane(), decided.firstSerial() + i), new Position(decided.instance(), at));
+                    settle(new Serial(decided.lane(), decided.firstSerial() + i),
+                            value -> submitted.decided(value, new Position(decided.instance(), at)),
+                            append -> appends.decided(append, new Place(decided.instance(), at)));
                 }
             }
             case ClientOutput.Refused refused -> {
                 for (int i = 0; i < refused.count(); i++) {
-                    refused(take(refused.lane(), refused.firstSerial() + i), refused.reason());
+                    settle(new Serial(refused.lane(), refused.firstSerial() + i),
+                            value -> refused(value, refused.reason()),
+                            append -> appends.refused(append, refused.reason()));
                 }
             }
             case ClientOutput.Unknown unknown -> {
                 for (int i = 0; i < unknown.count(); i++) {
-                    submitted.unknown(take(unknown.lane(), unknown.firstSerial() + i));
+                    settle(new Serial(unknown.lane(), unknown.firstSerial() + i), submitted::unknown, _ -> {});
                 }
             }
             case ClientOutput.SessionOpened _, ClientOutput.SessionLost _ -> {}
+        }
+    }
+
+    private void settle(Serial serial, Consumer<Submission> ofValue, Consumer<Attempt> ofAppend) {
+        Attempt attempt = openAppends.remove(serial);
+        if (attempt == null) {
+            ofValue.accept(take(serial.lane, serial.serial));
+        } else {
+            ofAppend.accept(attempt);
         }
     }
 

@@ -6,6 +6,7 @@ import io.synod.protocol.SessionLimits;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
+import io.synod.protocol.stream.Place;
 import io.synod.simulation.Roles;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -210,6 +211,76 @@ public final class LearnerMutants {
             @Override
             long readsThrough(long[] answers, int needed) {
                 return answers[answers.length - 1];
+            }
+        });
+    }
+
+    /** An append that comes before its turn is judged at once. */
+    public static Roles judgesAnAppendOnArrival() {
+        return with(new LearnerRules() {
+            @Override
+            boolean judgesOnArrival() {
+                return true;
+            }
+        });
+    }
+
+    /** The floor stays where it is when a stream is forgotten. */
+    public static Roles neverRaisesTheFloor() {
+        return with(new LearnerRules() {
+            @Override
+            Place floorAfter(Place floor, Place dropped) {
+                return floor;
+            }
+        });
+    }
+
+    /** The snapshot that it begins with comes without the floor. */
+    public static Roles forgetsTheFloorOfASnapshot() {
+        return with(new LearnerRules() {
+            @Override
+            Place restoredFloor(Place floor) {
+                return Place.NOWHERE;
+            }
+        });
+    }
+
+    /** A condition on a stream that is not in the table always holds. */
+    public static Roles passesAForgottenStream() {
+        return with(new LearnerRules() {
+            @Override
+            boolean holdsForForgotten(Place since, Place floor) {
+                return true;
+            }
+        });
+    }
+
+    /** Of an append no more values are delivered than fit the window of a session. */
+    public static Roles cutsAnAppendAtTheWindow() {
+        return with(new LearnerRules() {
+            @Override
+            int valuesDelivered(int values, int window) {
+                return Math.min(values, window);
+            }
+        });
+    }
+
+    /** The repeat of an append fails on the values of the first. */
+    public static Roles looksAtConditionsBeforeTheKey() {
+        return with(new LearnerRules() {
+            @Override
+            boolean looksAtKeyFirst() {
+                return false;
+            }
+        });
+    }
+
+    /** An append that is refused moves its consumers all the same. */
+    public static Roles movesTheConsumerOfARefusedAppend() {
+        return with(new LearnerRules() {
+            @Override
+            boolean moves(boolean holds) {
+                return true;
             }
         });
     }

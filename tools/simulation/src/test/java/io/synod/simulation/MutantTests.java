@@ -71,6 +71,13 @@ class MutantTests {
                 mutant("reads on one answer too few", Mix.BROAD, 50, LearnerMutants.readsOnOneAnswerTooFew()),
                 mutant("joins a question under way", Mix.BROAD, 50, LearnerMutants.joinsAQuestionUnderWay()),
                 mutant("ignores keys", Mix.SESSIONS, 50, LearnerMutants.ignoresKeys()),
+                mutant("judges an append on arrival", Mix.STREAMS, 50, LearnerMutants.judgesAnAppendOnArrival()),
+                mutant("never raises the floor", Mix.STREAMS, 50, LearnerMutants.neverRaisesTheFloor()),
+                mutant("forgets the floor of a snapshot", Mix.STREAMS, 50, LearnerMutants.forgetsTheFloorOfASnapshot()),
+                mutant("passes a forgotten stream", Mix.STREAMS, 50, LearnerMutants.passesAForgottenStream()),
+                mutant("cuts an append at the window", Mix.STREAMS, 50, LearnerMutants.cutsAnAppendAtTheWindow()),
+                mutant("looks at conditions before the key", Mix.STREAMS, 50, LearnerMutants.looksAtConditionsBeforeTheKey()),
+                mutant("moves the consumer of a refused append", Mix.STREAMS, 50, LearnerMutants.movesTheConsumerOfARefusedAppend()),
                 mutant("takes the turn of a key for its place", Mix.SESSIONS, 50,
                         ClientMutants.takesTheTurnOfAKeyForItsPlace()),
                 mutant("calls the unknown refused", Mix.DUELS, 50, ClientMutants.callsTheUnknownRefused()));

@@ -2,6 +2,7 @@ package io.synod.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.simulation.check.SubmittedAppends.Verdict;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.world.FaultCounters;
@@ -22,6 +23,7 @@ class SimulationTests {
     private static final int FULL_SEEDS = Seeds.shareOf(40);
     private static final int STORES_SEEDS = Seeds.shareOf(60);
     private static final int OPERATIONS_SEEDS = Seeds.shareOf(100);
+    private static final int STREAMS_SEEDS = Seeds.shareOf(300);
     private static final int RECOVERIES_SEEDS = Seeds.shareOf(100);
 
     @Test
@@ -87,6 +89,20 @@ class SimulationTests {
         assertThat(totals.faults().failedLearners).isPositive();
         assertThat(totals.faults().misledLearners).isPositive();
         assertThat(totals.faults().wrongBatches).isPositive();
+    }
+
+    /** Appends hold exactly where their streams are unchanged and remembered, and users are told so (rules T1 to T5, T7, T8, T11). */
+    @Test
+    void nothingGoesWrongWhereAppendsHaveConditions() {
+        SeedRunner streams =
+                new SeedRunner(Mix.STREAMS, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false);
+        Totals totals = streams.run(1, STREAMS_SEEDS, result -> {});
+        System.out.println(totals.describe());
+        assertThat(totals.failures()).isEmpty();
+        assertThat(totals.appends()).containsKeys(Verdict.HELD, Verdict.REPEATED, Verdict.KEY_TAKEN, Verdict.CHANGED,
+                Verdict.TOO_OLD, Verdict.CONSUMER_ELSEWHERE);
+        FaultCounters done = totals.faults();
+        assertThat(List.of(done.crashes, done.memberChanges, done.recoveries, done.restores)).doesNotContain(0L);
     }
 
     @ParameterizedTest

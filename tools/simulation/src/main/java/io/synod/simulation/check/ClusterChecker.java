@@ -3,6 +3,7 @@ package io.synod.simulation.check;
 import io.synod.acceptor.AcceptorWrite;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerRestored;
+import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.LearnerStopped;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Ids;
@@ -443,6 +444,7 @@ public final class ClusterChecker {
             case Delivered delivered -> learners.get(learner).deliver(delivered, log);
             case LearnerRestored restored ->
                     learners.get(learner).restore(restored.snapshot().instance(), log.decided().watermark());
+            case LearnerSnapshot snapshot -> learners.get(learner).snapshot(snapshot, log);
             case LearnerStopped stopped -> checkStop(learner, stopped);
             default -> checks.passed();
         }

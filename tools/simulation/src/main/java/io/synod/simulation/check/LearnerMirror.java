@@ -1,11 +1,16 @@
 package io.synod.simulation.check;
 
 import io.synod.learner.Delivered;
+import io.synod.learner.LearnerSnapshot;
+import io.synod.learner.LogState;
 import io.synod.learner.Run;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.stream.Place;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** What one configured learner has delivered since it started, checked against the decided log (S6, S7, S8). */
+/** What one configured learner has delivered since it started, checked against the decided log (S6, S7, S8, T11). */
 final class LearnerMirror {
 
     private final int id;
@@ -155,6 +160,18 @@ final class LearnerMirror {
         delivered = instance;
         recorded = Math.max(recorded, instance);
         compare(instance, delivery.runs(), log.deliveries(instance));
+    }
+
+    /** A snapshot has the consumers where the log has moved them. Its streams show in what is delivered after it. */
+    void snapshot(LearnerSnapshot snapshot, LogMirror log) {
+        if (elsewhere || log.appends().all().isEmpty()) {
+            return;
+        }
+        Map<String, Place> kept = new TreeMap<>();
+        LogState.of(snapshot).consumers().forEach(consumer -> kept.put(consumer.name(), consumer.position()));
+        Map<String, Place> expected = new TreeMap<>(log.consumers(snapshot.instance()));
+        checks.that(kept.equals(expected), "T11", "learner %d has the consumers %s after instance %d; the log says %s",
+                id, kept, snapshot.instance(), expected);
     }
 
     private void compare(long instance, List<Run> runs, List<ReferenceSessions.Delivery> expected) {

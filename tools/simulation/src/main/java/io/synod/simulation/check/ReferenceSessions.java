@@ -7,21 +7,30 @@ import io.synod.protocol.SessionLimits;
 import io.synod.protocol.entry.EntryReader;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.entry.ValueBlocks;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Place;
+import io.synod.simulation.check.SubmittedAppends.Turn;
+import io.synod.simulation.check.SubmittedAppends.Verdict;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Computes what is to be delivered from the decided log, value by value, in the plainest way that {@code docs/protocol.md}
- * allows (rule S8). What learners deliver is checked against it.
+ * allows (rules S8 and T1 to T4). What learners deliver is checked against it.
  */
 public final class ReferenceSessions {
 
     /** A value's delivery. */
-    public record Delivery(SessionId session, long number, Bytes value) {}
+    public record Delivery(SessionId session, long number, Bytes value, boolean isOfAppend) {}
+
+    /** The append that took a key, and where. */
+    private record First(AtomicAppend append, Place place) {}
 
     /** A value, and its idempotency key if it has one. */
     private record Value(Bytes bytes, @Nullable Bytes key) {}
@@ -48,6 +57,30 @@ public final class ReferenceSessions {
     private final LinkedHashMap<Bytes, Long> keys = new LinkedHashMap<>();
     private long evictedUsed;
     private long now;
+    /** The first instance at a protocol level with streams. */
+    private long streamsFrom = Long.MAX_VALUE;
+    private final ReferenceStreams streams;
+    /** By key; it counts only while the key is remembered. */
+    private final Map<Bytes, First> firsts = new HashMap<>();
+    private final List<Turn> turns = new ArrayList<>();
+
+    ReferenceSessions(Checks checks) {
+        this.streams = new ReferenceStreams(checks);
+    }
+
+    ReferenceStreams streams() {
+        return streams;
+    }
+
+    /** Whether the last instance was at a protocol level with streams. */
+    boolean hasStreams() {
+        return now >= streamsFrom;
+    }
+
+    /** The appends that had their turn in the last instance. */
+    List<Turn> turns() {
+        return turns;
+    }
 
     /** How many sessions are open. */
     public int size() {
@@ -63,6 +96,8 @@ public final class ReferenceSessions {
     public List<Delivery> apply(long instance, Bytes batch) {
         List<Delivery> deliveries = new ArrayList<>();
         now = instance;
+        turns.clear();
+        noteLevel(batch);
         keys.values().removeIf(used -> instance - used > limits.expiryInstances());
         sessions.values().removeIf(session -> instance - session.usedAt > limits.expiryInstances());
         EntryReader reader = new EntryReader(batch, Levels.OLDEST);
@@ -82,6 +117,17 @@ public final class ReferenceSessions {
             }
         }
         return deliveries;
+    }
+
+    private void noteLevel(Bytes batch) {
+        EntryReader reader = new EntryReader(batch, Levels.LINKS);
+        if (now == 1 && reader.next() instanceof LogEntry.Genesis && reader.next() instanceof LogEntry.LevelMark) {
+            streamsFrom = 1;
+        }
+        LogEntry.Members change = LogEntry.Members.in(batch);
+        if (streamsFrom == Long.MAX_VALUE && change != null && change.next().level() >= Levels.LINKS) {
+            streamsFrom = now + change.distance();
+        }
     }
 
     private void open(LogEntry.OpenSession opening, SessionId id) {
@@ -138,10 +184,41 @@ public final class ReferenceSessions {
     }
 
     private void deliver(SessionId id, Session session, Value value, List<Delivery> deliveries) {
-        if (value.key == null || isFirst(value.key)) {
-            deliveries.add(new Delivery(id, session.next, value.bytes));
+        AtomicAppend append = AtomicAppend.read(value.bytes);
+        List<Bytes> delivered = append != null && value.key != null
+                ? takeTurn(append, value.bytes, value.key, new Place(now, deliveries.size()))
+                : value.key == null || isFirst(value.key) ? List.of(value.bytes) : List.of();
+        for (Bytes one : delivered) {
+            streams.delivered(one, new Place(now, deliveries.size()));
+            deliveries.add(new Delivery(id, session.next, one, append != null));
         }
         session.next++;
+    }
+
+    /** Returns what an append delivers: all its values, or none. */
+    private List<Bytes> takeTurn(AtomicAppend append, Bytes submitted, Bytes key, Place place) {
+        if (!hasStreams()) {
+            turns.add(new Turn(submitted, now, Verdict.NOT_JUDGED, place));
+            return isFirst(key) ? List.of(submitted) : List.of();
+        }
+        streams.turnAt(place);
+        if (append.hasKey() && keys.containsKey(key)) {
+            keys.putLast(key, now);
+            First first = firsts.get(key);
+            turns.add(first != null && SubmittedAppends.areSame(append, first.append)
+                    ? new Turn(submitted, now, Verdict.REPEATED, first.place)
+                    : new Turn(submitted, now, Verdict.KEY_TAKEN, place));
+            return List.of();
+        }
+        Verdict verdict = streams.judge(append, limits.keysMax());
+        turns.add(new Turn(submitted, now, verdict, place));
+        if (verdict != Verdict.HELD) {
+            return List.of();
+        }
+        if (append.hasKey() && isFirst(key)) {
+            firsts.put(key, new First(append, place));
+        }
+        return IntStream.range(0, append.values().size()).mapToObj(append::value).toList();
     }
 
     private boolean isFirst(Bytes key) {

@@ -2,6 +2,8 @@ package io.synod.simulation.check;
 
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.stream.LabeledValue;
+import io.synod.protocol.stream.Labels;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -81,14 +83,14 @@ public final class SubmittedValues {
     }
 
     /** What a value's bytes follow from. The bytes themselves are not kept, since a run may submit gigabytes that are refused. */
-    private record Recipe(long serial, int user, int length) {
+    private record Recipe(long serial, int user, int length, List<String> streams) {
 
         Bytes bytes() {
             byte[] value = new byte[length];
             for (int i = 0; i < length; i++) {
                 value[i] = i < 8 ? (byte) (serial >>> (56 - 8 * i)) : (byte) (serial + user + i);
             }
-            return Bytes.wrap(value);
+            return new Labels(streams, Map.of()).attachTo(Bytes.wrap(value));
         }
     }
 
@@ -166,19 +168,19 @@ public final class SubmittedValues {
     }
 
     /** Makes a value of at least 16 bytes that no other equals, and notes that a user submits it. */
-    public Submission submit(int user, int bytes, long nowNanos) {
-        return add(new Submission(submissions.size(), user, newValue(user, bytes), null, nowNanos));
+    public Submission submit(int user, int bytes, List<String> streams, long nowNanos) {
+        return add(new Submission(submissions.size(), user, newValue(user, bytes, streams), null, nowNanos));
     }
 
     /** The same with an idempotency key that no other has. */
-    public Submission submitUnderNewKey(int user, int bytes, long nowNanos) {
+    public Submission submitUnderNewKey(int user, int bytes, List<String> streams, long nowNanos) {
         Key key = new Key(Bytes.ofUtf8("key-" + submissions.size()));
-        return addKeyed(new Submission(submissions.size(), user, newValue(user, bytes), key, nowNanos));
+        return addKeyed(new Submission(submissions.size(), user, newValue(user, bytes, streams), key, nowNanos));
     }
 
     /** The same under the key of another value. */
     public Submission submitUnderKeyOf(Submission other, int user, int bytes, long nowNanos) {
-        return addKeyed(new Submission(submissions.size(), user, newValue(user, bytes), other.key, nowNanos));
+        return addKeyed(new Submission(submissions.size(), user, newValue(user, bytes, List.of()), other.key, nowNanos));
     }
 
     /** Notes that a user submits a value again under its key. */
@@ -201,8 +203,8 @@ public final class SubmittedValues {
         return submission;
     }
 
-    private Recipe newValue(int user, int bytes) {
-        return new Recipe(submissions.size(), user, bytes);
+    private Recipe newValue(int user, int bytes, List<String> streams) {
+        return new Recipe(submissions.size(), user, bytes, streams);
     }
 
     /**
@@ -257,7 +259,9 @@ public final class SubmittedValues {
         }
     }
 
-    private static long serial(Bytes value) {
+    private static long serial(Bytes submitted) {
+        LabeledValue labeled = LabeledValue.of(submitted);
+        Bytes value = labeled == null ? submitted : labeled.value();
         return value.length() < 8 ? -1 : ((long) value.intAt(0) << 32) | (value.intAt(4) & 0xFFFF_FFFFL);
     }
 

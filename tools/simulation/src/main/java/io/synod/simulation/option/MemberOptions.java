@@ -48,6 +48,12 @@ public record MemberOptions(int spares, int spareLearners, long changeNanosMean,
                 upgrades || random.fork("level").chance(OLDEST_LEVEL_SHARE) ? Levels.OLDEST : Levels.LINKS);
     }
 
+    /** Returns the same for a cluster that does not stay at the oldest level. */
+    MemberOptions reachingNewestLevel() {
+        return new MemberOptions(spares, spareLearners, changeNanosMean, distance, recoveryNanosMean, upgradeNanos,
+                mistakeShare, upgradeNanos > 0 ? formingLevel : Levels.LINKS);
+    }
+
     /** An operation is in every run of its own mix, and in a share of the runs of those mixes that have everything. */
     private static boolean isDrawn(SeededRandom random, Mix mix, Mix own, double share) {
         return mix == own || mix == Mix.OPERATIONS

@@ -2,7 +2,7 @@ package io.synod.simulation.option;
 
 /** Which part of the space of options seeds are drawn from. */
 public enum Mix {
-    /** Everything, each fault and each operation on its own; in a tenth of the seeds as {@link #OPERATIONS}. */
+    /** Everything but streams, each fault and each operation on its own; in a tenth of the seeds as {@link #OPERATIONS}. */
     BROAD,
     /** Small clusters with few instances whose nodes crash and restart often. */
     CRASHES,
@@ -31,6 +31,8 @@ public enum Mix {
     SESSIONS,
     /** Learners whose stores fill up, fail or are of another log, and that give each other wrong batches, while acceptors trim often. */
     STORES,
+    /** Values with streams, appends with conditions, and consumers, in clusters that are drawn as those of several other mixes. */
+    STREAMS,
     /** Queues and tables so small that they are often full. */
     TIGHT,
     /** Frequent trims, learners that lag, leaders that were behind. */

@@ -35,12 +35,16 @@ public record Options(
         SeededRandom random = new SeededRandom(seed).fork("options").fork(mix.name());
         // Sometimes minutes, so that datagrams replayed very late meet a cluster that has moved on.
         long faultyNanos = mix == Mix.BROAD && random.chance(0.03) ? 240 * SECOND : random.between(25, 45) * SECOND;
-        Mix drawn = switch (mix) {
-            case BROAD -> random.fork("mix").chance(0.1) ? Mix.OPERATIONS : mix;
+        Mix like = mix != Mix.STREAMS ? mix : random.fork("like").pick(Mix.BROAD, Mix.OPERATIONS, Mix.RECOVERIES,
+                Mix.SESSIONS, Mix.SESSIONS, Mix.STORES, Mix.MEMBERS, Mix.TRIMMING);
+        Mix drawn = switch (like) {
+            case BROAD -> random.fork("mix").chance(0.1) ? Mix.OPERATIONS : like;
             case RECOVERIES -> Mix.BROAD;
-            default -> mix;
+            default -> like;
         };
         ClusterOptions cluster = ClusterOptions.draw(random.fork("cluster"), drawn);
+        MemberOptions members =
+                MemberOptions.draw(random.fork("members"), like == Mix.RECOVERIES ? like : drawn, cluster);
         return new Options(
                 seed,
                 mix,
@@ -50,8 +54,8 @@ public record Options(
                 DiskOptions.draw(random.fork("disk")),
                 FaultOptions.draw(random.fork("faults"), drawn, cluster),
                 LearnerFaultOptions.draw(random.fork("learner faults"), drawn, cluster),
-                WorkloadOptions.draw(random.fork("load"), drawn, cluster),
-                MemberOptions.draw(random.fork("members"), mix == Mix.RECOVERIES ? mix : drawn, cluster));
+                WorkloadOptions.draw(random.fork("load"), mix == Mix.STREAMS ? mix : drawn, cluster),
+                mix == Mix.STREAMS ? members.reachingNewestLevel() : members);
     }
 
     /** Returns the options as text for a reader. */

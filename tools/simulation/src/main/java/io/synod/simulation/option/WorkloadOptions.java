@@ -13,10 +13,11 @@ import io.synod.simulation.random.SeededRandom;
  * @param idleNanos after how long without a value a client leaves
  * @param keyedShare how often, of 1, a user submits a value with an idempotency key instead, new or again
  * @param readNanosMean the mean time between linearizable reads; 0 if there are none
+ * @param streams how many streams users write; 0 if they use neither streams nor appends
  */
 public record WorkloadOptions(
         Pattern pattern, long intervalNanosMean, int burstMax, int valueBytesMax, long deadlineNanos,
-        long idleNanos, double keyedShare, long readNanosMean) {
+        long idleNanos, double keyedShare, long readNanosMean, int streams) {
 
     /** When values are submitted. */
     public enum Pattern {
@@ -31,6 +32,8 @@ public record WorkloadOptions(
     /** The fewest bytes of a value: it begins with a number that no other value has. */
     public static final int VALUE_BYTES_MIN = 16;
 
+    private static final int TABLE_SMALL_MAX = 64;
+
     static WorkloadOptions draw(SeededRandom random, Mix mix, ClusterOptions cluster) {
         Pattern pattern = random.pick(Pattern.values());
         boolean few = mix == Mix.CRASHES || mix == Mix.FORMING;
@@ -38,7 +41,7 @@ public record WorkloadOptions(
                 pattern,
                 switch (mix) {
                     case DUELS, LEFTOVERS, REJOINS -> random.logBetween(5_000_000, 50_000_000);
-                    case SESSIONS -> random.logBetween(20_000_000, 200_000_000);
+                    case SESSIONS, STREAMS -> random.logBetween(20_000_000, 200_000_000);
                     default -> random.logBetween(few ? 150_000_000 : 40_000_000, 2_000_000_000)
                             * (pattern == Pattern.BURSTS ? 8 : 1);
                 },
@@ -47,7 +50,13 @@ public record WorkloadOptions(
                 random.between(5, 60) * 1_000_000_000L,
                 random.chance(0.5) ? Long.MAX_VALUE : random.logBetween(20_000_000, 5_000_000_000L),
                 random.chance(0.4) ? random.pick(0.1, 0.5, 0.9) : 0,
-                readNanosMean(random.fork("reads"), mix));
+                readNanosMean(random.fork("reads"), mix),
+                mix == Mix.STREAMS ? streams(random.fork("streams"), cluster) : 0);
+    }
+
+    /** Learners remember as many streams as keys, so in about half of the runs they forget streams all the time. */
+    private static int streams(SeededRandom random, ClusterOptions cluster) {
+        return Math.min(cluster.sessionLimits().keysMax(), TABLE_SMALL_MAX) * random.between(2, 4);
     }
 
     private static long readNanosMean(SeededRandom random, Mix mix) {
