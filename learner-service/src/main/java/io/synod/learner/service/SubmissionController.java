@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -26,7 +27,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * {@code POST /api/values} at a learner: hands the value to the first client-service that can be reached, of those that
+ * {@code POST /api/values} and {@code /api/appends} at a learner: hands the call to the first client-service that can be reached, of those that
  * {@code paxos.learner.client-services} names, and its answer back, so that an application need know only one address.
  * The body is passed on as it comes and kept nowhere.
  */
@@ -48,8 +49,26 @@ final class SubmissionController {
         this.calls = calls;
     }
 
+    /** The query has the value's streams and headers. */
     @PostMapping("/api/values")
     ResponseEntity<?> submit(HttpServletRequest request) throws InterruptedException {
+        String query = request.getQueryString();
+        URI target;
+        try {
+            target = new URI(query == null ? "/api/values" : "/api/values?" + query);
+        } catch (URISyntaxException e) {
+            return respond(Problems.of(HttpStatus.BAD_REQUEST, ProblemType.BAD_REQUEST,
+                    "the query cannot be read: " + e.getReason() + ". Nothing is submitted."));
+        }
+        return handOn(request, target);
+    }
+
+    @PostMapping("/api/appends")
+    ResponseEntity<?> append(HttpServletRequest request) throws InterruptedException {
+        return handOn(request, URI.create("/api/appends"));
+    }
+
+    private ResponseEntity<?> handOn(HttpServletRequest request, URI target) throws InterruptedException {
         if (!IdempotencyKeyHeader.isAllowed(request)) {
             return respond(IdempotencyKeyHeader.problem(request));
         }
@@ -62,7 +81,7 @@ final class SubmissionController {
         for (PeerAddress service : present) {
             try {
                 return answer(
-                        calls.client().send(forward(request, service), HttpResponse.BodyHandlers.ofByteArray()),
+                        calls.client().send(forward(request, service, target), HttpResponse.BodyHandlers.ofByteArray()),
                         service);
             } catch (ConnectException | HttpConnectTimeoutException e) {
                 why = why + (why.isEmpty() ? "" : ", ") + service + " does not answer";
@@ -78,7 +97,7 @@ final class SubmissionController {
         return notSubmitted("no client-service can be reached: " + why);
     }
 
-    private HttpRequest forward(HttpServletRequest request, PeerAddress service) throws IOException {
+    private HttpRequest forward(HttpServletRequest request, PeerAddress service, URI target) throws IOException {
         HttpRequest.BodyPublisher body = HttpRequest.BodyPublishers.ofInputStream(() -> {
             try {
                 return request.getInputStream();
@@ -88,7 +107,7 @@ final class SubmissionController {
         });
         long bytes = request.getContentLengthLong();
         HttpRequest.Builder builder =
-                HttpRequest.newBuilder(URI.create(calls.scheme() + "://" + service + "/api/values"))
+                HttpRequest.newBuilder(URI.create(calls.scheme() + "://" + service + target))
                         .timeout(ANSWER_MAX)
                         .POST(bytes < 0
                                 ? body

@@ -13,6 +13,7 @@ import io.synod.udp.PeerAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -33,13 +34,13 @@ class SubmissionControllerTests {
     @BeforeEach
     void start() throws IOException {
         service = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        service.createContext("/api/values", exchange -> {
+        service.createContext("/api/", exchange -> {
             byte[] body = exchange.getRequestBody().readAllBytes();
             String text = new String(body, StandardCharsets.UTF_8);
             boolean overloaded = text.equals("too much");
             exchange.getResponseHeaders().add("Content-Type", "application/json");
             exchange.getResponseHeaders().add("Retry-After", "1");
-            byte[] answer = ("{\"got\":\"" + text + "\",\"key\":\""
+            byte[] answer = ("{\"at\":\"" + exchange.getRequestURI() + "\",\"got\":\"" + text + "\",\"key\":\""
                     + exchange.getRequestHeaders().getFirst("Idempotency-Key") + "\"}")
                     .getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(overloaded ? 429 : 201, answer.length);
@@ -73,6 +74,18 @@ class SubmissionControllerTests {
         learner(there()).perform(post("/api/values").content("too much"))
                 .andExpect(status().isTooManyRequests())
                 .andExpect(header().string("Retry-After", "1"));
+    }
+
+    @Test
+    void streamsHeadersAndAppendsAreHandedOn() throws Exception {
+        String labeled = "/api/values?stream=a%26b&stream=c&header=type:Paid";
+        learner(there()).perform(post(URI.create(labeled)).content("v")).andExpect(jsonPath("$.at").value(labeled));
+        learner(there()).perform(post("/api/appends").content("{}")).andExpect(jsonPath("$.at").value("/api/appends"))
+                .andExpect(jsonPath("$.got").value("{}"));
+        learner(there()).perform(post("/api/values").content("v").with(request -> {
+            request.setQueryString("stream=100%");
+            return request;
+        })).andExpect(status().isBadRequest());
     }
 
     @Test
