@@ -1,5 +1,6 @@
 package io.synod.http;
 
+import io.synod.cluster.HttpStreamCalls;
 import io.synod.node.access.HttpRights;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
@@ -47,7 +48,9 @@ final class AuditFilter extends OncePerRequestFilter {
     }
 
     private static boolean isPrivileged(HttpServletRequest request) {
-        return !HttpRights.reads(request.getMethod()) && !request.getServletPath().equals("/api/values");
+        String path = request.getServletPath();
+        return !HttpRights.reads(request.getMethod()) && !path.equals("/api/values") && !path.equals("/api/appends")
+                && !path.equals(HttpStreamCalls.PATH);
     }
 
     private void call(HttpServletRequest request, int status, long begunNanos) {

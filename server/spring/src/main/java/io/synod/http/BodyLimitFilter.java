@@ -15,7 +15,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Bounds the body of every request, so that a new call is bounded before anybody thinks of it. Only values, checkpoints and the files of a
+ * Bounds the body of every request, so that a new call is bounded before anybody thinks of it. Only values, appends, checkpoints and the files of a
  * backup pass, whose calls bound them by the size of a value or by the room on the disk.
  */
 final class BodyLimitFilter extends OncePerRequestFilter {
@@ -32,7 +32,7 @@ final class BodyLimitFilter extends OncePerRequestFilter {
     protected boolean shouldNotFilter(HttpServletRequest request) {
         String path = request.getServletPath();
         return switch (request.getMethod()) {
-            case "POST" -> path.equals("/api/values");
+            case "POST" -> path.equals("/api/values") || path.equals("/api/appends");
             case "PUT" -> path.startsWith("/api/checkpoints/") || path.equals("/actuator/restore");
             default -> false;
         };
