@@ -50,6 +50,11 @@
       <artifactId>spring-boot-micrometer-metrics</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Annotations of Spring's own classes; without them the compiler warns. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

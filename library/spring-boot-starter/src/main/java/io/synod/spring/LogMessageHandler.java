@@ -1,24 +1,46 @@
 package io.synod.spring;
 
+import io.synod.Append;
 import io.synod.Log;
 import io.synod.Position;
 import io.synod.Synod;
+import java.time.temporal.TemporalAccessor;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 import org.springframework.integration.handler.AbstractMessageHandler;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageDeliveryException;
+import org.springframework.util.MimeType;
 
 /**
  * An outbound channel adapter: appends the payload of each message to the log, and returns once it is there. A header {@link #KEY} makes it safe to
  * send a message again.
+ *
+ * <p>A value gets streams and headers only where the application asks: by {@link #setStreams}, {@link #setHeaderPatterns} or a header
+ * {@link #STREAMS}. Otherwise the adapter also works with a cluster that has no streams. Where the application has asked, the headers
+ * {@code traceparent} and {@code tracestate} go along, unless the message has a key: the log takes a repeat with other headers for another
+ * value, and a repeat is usually sent in another span. Thread-safe.
  */
 public final class LogMessageHandler<T> extends AbstractMessageHandler {
 
     /** The header with the idempotency key of a message. */
     public static final String KEY = "synod_key";
 
+    /** The header with the streams that a message's value belongs to, beside the adapter's: one name, or a collection or array of names. */
+    public static final String STREAMS = "synod_streams";
+
     private final Log<T> log;
     private final Class<T> payload;
+    private volatile List<String> streams = List.of();
+    private volatile HeaderPatterns headerPatterns = HeaderPatterns.NONE;
 
     /**
      * Makes an adapter.
@@ -31,16 +53,30 @@ public final class LogMessageHandler<T> extends AbstractMessageHandler {
         this.payload = payload;
     }
 
+    /** Has every value belong to these streams, which {@link Append#to} describes. */
+    public void setStreams(String... names) {
+        streams = List.of(names);
+    }
+
+    /**
+     * Names the headers of a message that become headers of its value. Those pass that hold text, a number, a boolean, an enum, a UUID, a time
+     * or a MIME type; each becomes its text. Headers that steer a flow, such as {@code replyChannel}, never pass.
+     *
+     * @param patterns names, in which an asterisk stands for any characters
+     * @throws IllegalArgumentException if a pattern is the name of a header that never passes
+     */
+    public void setHeaderPatterns(String... patterns) {
+        headerPatterns = new HeaderPatterns(patterns);
+    }
+
     @Override
     protected void handleMessageInternal(Message<?> message) {
         if (!payload.isInstance(message.getPayload())) {
             throw new MessageDeliveryException(message, "the payload is a " + message.getPayload().getClass().getName()
                     + ", and this adapter appends a " + payload.getName());
         }
-        T value = payload.cast(message.getPayload());
-        Object key = message.getHeaders().get(KEY);
         try {
-            Position position = key == null ? log.append(value).get() : log.append(value, key.toString()).get();
+            Position position = append(message).get();
             logger.debug(() -> "appended at " + position);
         } catch (ExecutionException e) {
             throw new MessageDeliveryException(message, String.valueOf(e.getCause()), e.getCause());
@@ -48,5 +84,58 @@ public final class LogMessageHandler<T> extends AbstractMessageHandler {
             Thread.currentThread().interrupt();
             throw new MessageDeliveryException(message, "interrupted; the value may be in the log", e);
         }
+    }
+
+    private CompletableFuture<Position> append(Message<?> message) {
+        T value = payload.cast(message.getPayload());
+        Object key = message.getHeaders().get(KEY);
+        List<String> names = streamsOf(message);
+        boolean hasAsked = !names.isEmpty() || !headerPatterns.isEmpty();
+        Map<String, String> headers = hasAsked ? headersOf(message, key == null) : Map.of();
+        if (names.isEmpty() && headers.isEmpty()) {
+            return key == null ? log.append(value) : log.append(value, key.toString());
+        }
+        Append<T> append = Append.of(value).to(names.toArray(String[]::new));
+        for (Map.Entry<String, String> header : headers.entrySet()) {
+            append = append.header(header.getKey(), header.getValue());
+        }
+        return log.append(key == null ? append : append.withKey(key.toString()));
+    }
+
+    private List<String> streamsOf(Message<?> message) {
+        Collection<?> named = switch (message.getHeaders().get(STREAMS)) {
+            case null -> List.of();
+            case Collection<?> several -> several;
+            case Object[] several -> Arrays.asList(several);
+            case Object one -> List.of(one);
+        };
+        List<String> names = new ArrayList<>(streams);
+        for (Object name : named) {
+            if (!(name instanceof CharSequence)) {
+                throw new MessageDeliveryException(message,
+                        "the header " + STREAMS + " has " + name + "; must have names of streams as text");
+            }
+            names.add(name.toString());
+        }
+        return names;
+    }
+
+    /** The headers are sorted, so that a repeat under a key has the same bytes. */
+    private Map<String, String> headersOf(Message<?> message, boolean carriesTrace) {
+        HeaderPatterns patterns = headerPatterns;
+        Map<String, String> headers = new TreeMap<>();
+        message.getHeaders().forEach((name, content) -> {
+            boolean passes = HeaderPatterns.isOfTrace(name) ? carriesTrace : patterns.matches(name);
+            if (passes && hasText(content)) {
+                headers.put(name, content.toString());
+            }
+        });
+        return headers;
+    }
+
+    private static boolean hasText(@Nullable Object content) {
+        return content instanceof CharSequence || content instanceof Number || content instanceof Boolean
+                || content instanceof Enum<?> || content instanceof UUID || content instanceof TemporalAccessor
+                || content instanceof MimeType;
     }
 }

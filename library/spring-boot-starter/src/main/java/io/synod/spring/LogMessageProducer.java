@@ -1,20 +1,24 @@
 package io.synod.spring;
 
-import io.synod.Entry;
+import io.synod.ConflictException;
 import io.synod.Log;
 import io.synod.LogReader;
+import io.synod.LogStream;
 import io.synod.Position;
+import io.synod.StreamEntry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.integration.endpoint.MessageProducerSupport;
 import org.springframework.integration.metadata.MetadataStore;
 import org.springframework.integration.support.MessageBuilder;
+import org.springframework.messaging.Message;
 
 /**
- * An inbound channel adapter: sends a message for each value of the log, in their order. It keeps in a metadata store how far it is, and goes on
- * there after a restart; after a crash, the last messages may come again.
+ * An inbound channel adapter: sends a message for each value of the log, or of some streams, in their order. It keeps how far it is in a
+ * metadata store or as a consumer of the log, and goes on there after a restart; after a crash, the last messages may come again.
  *
  * <p>It passes over no value. If a handler, the codec, the metadata store or the cluster fails, the adapter logs that, shows it in the
  * application's health, and tries again from the same value, after a wait that grows to ten seconds. An error channel takes the messages whose
@@ -25,15 +29,33 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     /** The header with the {@link Position} of a value. */
     public static final String POSITION = "synod_position";
 
+    /** The header with the log's time at a value, as an {@link Instant}; absent if the value has none. */
+    public static final String TIME = "synod_time";
+
+    /**
+     * The header with the list of the streams that a value belongs to; absent if it belongs to none. It is not
+     * {@link LogMessageHandler#STREAMS}, so that a flow does not append its results to the streams that it reads.
+     */
+    public static final String RECEIVED_STREAMS = "synod_receivedStreams";
+
+    /** The header with the map of all headers of a value; absent if it has none. */
+    public static final String RECEIVED_HEADERS = "synod_receivedHeaders";
+
     private static final Duration WAIT = Duration.ofSeconds(1);
     private static final long STORE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long RETRY_MILLIS_MIN = 100;
     private static final long RETRY_MILLIS_MAX = 10_000;
     private static final Duration STOP_WAIT = Duration.ofSeconds(20);
 
+    /** Storing a position may take an instance itself, so an adapter that has found nothing stores it only past this many. */
+    private static final long IDLE_INSTANCES = 64;
+
     private final Log<T> log;
-    private final MetadataStore positions;
+    private final Bookmark bookmark;
     private final String key;
+    private volatile LogStream<T> selected;
+    private volatile boolean isFiltered;
+    private volatile HeaderPatterns headerPatterns = HeaderPatterns.NONE;
     private volatile @Nullable Run run;
 
     /**
@@ -44,9 +66,49 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
      * @param key its name there
      */
     public LogMessageProducer(Log<T> log, MetadataStore positions, String key) {
+        this(log, new Bookmark.InStore(positions, key), key);
+    }
+
+    /**
+     * Makes an adapter that keeps how far it is as a {@linkplain Log#consumer consumer}, so that operators see how far it is behind. A new
+     * consumer begins with the earliest value that is retained. If another moves the consumer, the adapter logs that and goes on where the
+     * consumer then is. The cluster must have streams.
+     *
+     * @param log what to read
+     * @param consumer the consumer's name
+     * @throws IllegalArgumentException if the name exceeds a bound, which the message names
+     */
+    public LogMessageProducer(Log<T> log, String consumer) {
+        this(log, new Bookmark.InLog<>(log, log.consumer(consumer), consumer), consumer);
+    }
+
+    private LogMessageProducer(Log<T> log, Bookmark bookmark, String key) {
         this.log = log;
-        this.positions = positions;
+        this.bookmark = bookmark;
         this.key = key;
+        this.selected = log.stream();
+    }
+
+    /**
+     * Has the adapter send only the values of some streams. Call it while the adapter is stopped.
+     *
+     * @param names names and prefixes, as {@link Log#stream} takes them
+     * @throws IllegalArgumentException if a name exceeds a bound, which the message names
+     */
+    public void setStreams(String... names) {
+        selected = log.stream(names);
+        isFiltered = names.length > 0;
+    }
+
+    /**
+     * Names the headers of a value that become headers of its message, beside {@code traceparent} and {@code tracestate}, which always do.
+     * Headers that steer a flow, such as {@code replyChannel}, never do. {@link #RECEIVED_HEADERS} has them all.
+     *
+     * @param patterns names, in which an asterisk stands for any characters
+     * @throws IllegalArgumentException if a pattern is the name of a header that never passes
+     */
+    public void setHeaderPatterns(String... patterns) {
+        headerPatterns = new HeaderPatterns(patterns);
     }
 
     @Override
@@ -80,6 +142,20 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
         super.doStop();
     }
 
+    private Message<T> messageOf(StreamEntry<T> entry) {
+        MessageBuilder<T> message = MessageBuilder.withPayload(entry.value());
+        HeaderPatterns patterns = headerPatterns;
+        entry.headers().forEach((name, text) -> {
+            if (HeaderPatterns.isOfTrace(name) || patterns.matches(name)) {
+                message.setHeader(name, text);
+            }
+        });
+        return message.setHeader(POSITION, entry.position())
+                .setHeader(TIME, entry.time().equals(Instant.EPOCH) ? null : entry.time())
+                .setHeader(RECEIVED_STREAMS, entry.streams().isEmpty() ? null : entry.streams())
+                .setHeader(RECEIVED_HEADERS, entry.headers().isEmpty() ? null : entry.headers()).build();
+    }
+
     /** The adapter from one start to the next stop, on a thread of its own. */
     private final class Run {
 
@@ -89,8 +165,11 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
         private final CountDownLatch ended = new CountDownLatch(1);
         private volatile @Nullable LogReader<T> reader;
 
-        /** The position after the last value that was handled; null before the first one. */
+        /** Where the adapter reads on; null if the bookmark says so. */
         private @Nullable Position next;
+
+        /** What the bookmark has, as far as this adapter knows. */
+        private @Nullable Position stored;
 
         private boolean isStored = true;
         private long retryMillis = RETRY_MILLIS_MIN;
@@ -129,10 +208,10 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
             // What was handled before a failure must not come again after a restart, however long the failure lasts.
             store();
             if (next != null) {
-                return log.read(next);
+                return selected.follow(next);
             }
-            String stored = positions.get(key);
-            return stored == null ? log.readAll() : log.read(Position.parse(stored));
+            stored = bookmark.load();
+            return stored == null ? selected.followAll() : selected.follow(stored);
         }
 
         private void forward() throws InterruptedException {
@@ -140,12 +219,13 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
                 reader = from;
                 long storedNanos = System.nanoTime();
                 while (ended.getCount() > 0) {
-                    Entry<T> entry = from.poll(isStored ? WAIT : Duration.ZERO);
+                    StreamEntry<T> entry = from.pollEntry(isStored ? WAIT : Duration.ZERO);
                     if (entry != null) {
-                        sendMessage(MessageBuilder.withPayload(entry.value()).setHeader(POSITION, entry.position())
-                                .build());
+                        sendMessage(messageOf(entry));
                         next = entry.position().next();
                         isStored = false;
+                    } else if (isStored && ended.getCount() > 0) {
+                        keepUp(from.position());
                     }
                     if (entry == null || System.nanoTime() - storedNanos > STORE_NANOS) {
                         store();
@@ -157,11 +237,29 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
             }
         }
 
-        private void store() {
-            if (!isStored && next != null) {
-                positions.put(key, next.toString());
-                isStored = true;
+        /** Moves on past what was searched in vain. Otherwise retention would pass the reader of a quiet stream, and a consumer would seem behind. */
+        private void keepUp(@Nullable Position searched) {
+            if (searched != null && (isFiltered || bookmark instanceof Bookmark.InLog<?>)
+                    && (stored == null || searched.instance() - stored.instance() > IDLE_INSTANCES)) {
+                next = searched;
+                isStored = false;
             }
+        }
+
+        private void store() {
+            if (isStored || next == null) {
+                return;
+            }
+            try {
+                bookmark.move(stored, next);
+            } catch (ConflictException e) {
+                // An operator or another reader has moved the consumer, or a move of ours whose outcome was unknown. The log is right.
+                next = null;
+                isStored = true;
+                throw e;
+            }
+            stored = next;
+            isStored = true;
         }
 
         void end() {

@@ -1,0 +1,63 @@
+package io.synod.spring;
+
+import java.util.List;
+import java.util.Set;
+import org.springframework.integration.IntegrationMessageHeaderAccessor;
+import org.springframework.integration.history.MessageHistory;
+import org.springframework.messaging.MessageHeaders;
+import org.springframework.util.PatternMatchUtils;
+
+/**
+ * Says which headers pass between a message and a value of the log. Headers that steer a flow never pass: they mean nothing in another
+ * process, and whoever may append could otherwise redirect a reader's replies and errors.
+ */
+final class HeaderPatterns {
+
+    static final HeaderPatterns NONE = new HeaderPatterns();
+
+    private static final String OWN_PREFIX = "synod_";
+
+    /** The headers of W3C Trace Context. */
+    private static final Set<String> TRACE = Set.of("traceparent", "tracestate");
+
+    private static final Set<String> FRAMEWORK = Set.of(MessageHeaders.ID, MessageHeaders.TIMESTAMP,
+            MessageHeaders.REPLY_CHANNEL, MessageHeaders.ERROR_CHANNEL, MessageHistory.HEADER_NAME,
+            IntegrationMessageHeaderAccessor.ACKNOWLEDGMENT_CALLBACK,
+            IntegrationMessageHeaderAccessor.CLOSEABLE_RESOURCE, IntegrationMessageHeaderAccessor.CORRELATION_ID,
+            IntegrationMessageHeaderAccessor.DELIVERY_ATTEMPT, IntegrationMessageHeaderAccessor.DUPLICATE_MESSAGE,
+            IntegrationMessageHeaderAccessor.EXPIRATION_DATE, IntegrationMessageHeaderAccessor.PRIORITY,
+            IntegrationMessageHeaderAccessor.REACTOR_CONTEXT, IntegrationMessageHeaderAccessor.ROUTING_SLIP,
+            IntegrationMessageHeaderAccessor.SEQUENCE_DETAILS, IntegrationMessageHeaderAccessor.SEQUENCE_NUMBER,
+            IntegrationMessageHeaderAccessor.SEQUENCE_SIZE, IntegrationMessageHeaderAccessor.SOURCE_DATA,
+            // The scatter-gather handler has no public constants for these.
+            "gatherResultChannel", "originalErrorChannel", "originalReplyChannel");
+
+    private final List<String> patterns;
+
+    /** @throws IllegalArgumentException if a pattern is the name of a header that never passes */
+    HeaderPatterns(String... patterns) {
+        this.patterns = List.of(patterns);
+        for (String pattern : patterns) {
+            if (isReserved(pattern)) {
+                throw new IllegalArgumentException("the header '" + pattern
+                        + "' belongs to Spring Integration or to the adapters, and is never mapped; copy it to another name");
+            }
+        }
+    }
+
+    private static boolean isReserved(String name) {
+        return FRAMEWORK.contains(name) || name.startsWith(OWN_PREFIX);
+    }
+
+    static boolean isOfTrace(String name) {
+        return TRACE.contains(name);
+    }
+
+    boolean isEmpty() {
+        return patterns.isEmpty();
+    }
+
+    boolean matches(String name) {
+        return !isReserved(name) && patterns.stream().anyMatch(pattern -> PatternMatchUtils.simpleMatch(pattern, name));
+    }
+}
