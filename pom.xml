@@ -55,6 +55,7 @@
     <module>examples/ledger</module>
     <module>examples/kv</module>
     <module>examples/seats</module>
+    <module>examples/bookings</module>
     <module>tools/system-tests</module>
   </modules>
 

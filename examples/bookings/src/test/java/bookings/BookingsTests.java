@@ -1,0 +1,114 @@
+package bookings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import bookings.BoxOffice.TakenException;
+import bookings.Event.Booked;
+import bookings.Event.Cancelled;
+import bookings.Event.Counted;
+import io.synod.Log;
+import io.synod.Synod;
+import io.synod.SynodException;
+import io.synod.spring.JacksonCodec;
+import io.synod.testing.SynodTest;
+import io.synod.testing.TestCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.json.JsonMapper;
+
+@SynodTest(members = 3)
+@Timeout(120)
+class BookingsTests {
+
+    private static final int SEATS = 40;
+    private static final int GUESTS = 8;
+    private static final Duration SOON = Duration.ofSeconds(60);
+
+    private static Log<Event> events(Synod synod) {
+        return synod.log(JacksonCodec.of(JsonMapper.shared(), Event.class));
+    }
+
+    private static SortedSet<Integer> seats(Integer... seats) {
+        return new TreeSet<>(List.of(seats));
+    }
+
+    @Test
+    void aBookingGetsAllItsSeatsOrNoneAndMayBeRepeated(Synod synod) {
+        BoxOffice office = new BoxOffice(events(synod));
+        office.book("tosca", seats(2), "ann", 50);
+        office.book("tosca", seats(2), "ann", 50);
+
+        assertThatThrownBy(() -> office.book("tosca", seats(1, 2), "bob", 60)).isInstanceOf(TakenException.class);
+        assertThatThrownBy(() -> office.cancel("tosca", 2, "bob")).isInstanceOf(TakenException.class);
+        assertThat(office.eventsOf("bob")).isEmpty();
+
+        office.cancel("tosca", 2, "ann");
+        office.cancel("tosca", 2, "ann");
+        office.book("tosca", seats(1, 2), "bob", 60);
+
+        assertThat(office.eventsOf("ann")).containsExactly(new Booked("tosca", 2, "ann", 50),
+                new Cancelled("tosca", 2, "ann", 50));
+        assertThat(office.eventsOf("bob")).containsExactly(new Booked("tosca", 1, "bob", 60),
+                new Booked("tosca", 2, "bob", 60));
+    }
+
+    @Test
+    void eachSeatIsSoldOnceAndCountedOnceWhileGuestsCompeteAndTheLeaderDies(TestCluster cluster) {
+        List<Log<Event>> processes = List.of(events(cluster.synod()), events(cluster.connect()));
+        Log<Event> log = processes.getFirst();
+        try (Takings one = Takings.start(log); Takings other = Takings.start(processes.getLast())) {
+            List<CompletableFuture<Void>> guests = IntStream.range(0, GUESTS).mapToObj(guest -> CompletableFuture
+                    .runAsync(() -> bookAll(new BoxOffice(processes.get(guest % 2)), "g" + guest),
+                            Thread::startVirtualThread))
+                    .toList();
+            await().pollInterval(Duration.ofMillis(5)).atMost(SOON).until(() -> one.of("tosca").sold() > 0);
+            cluster.kill(cluster.leader());
+            guests.forEach(CompletableFuture::join);
+            await().atMost(SOON).until(() -> other.of("tosca").sold() >= SEATS);
+        }
+
+        assertThat(log.stream(Streams.ALL_SEATS).read().values()).map(event -> ((Booked) event).seat())
+                .containsExactlyElementsOf(IntStream.rangeClosed(1, SEATS).boxed().toList());
+        assertThat(log.stream(Streams.takings("tosca")).read().values()).containsExactlyElementsOf(
+                IntStream.rangeClosed(1, SEATS).mapToObj(sold -> new Counted(sold, 0, 50L * sold)).toList());
+    }
+
+    private static void bookAll(BoxOffice office, String guest) {
+        int seat = 1;
+        while (seat <= SEATS) {
+            try {
+                office.book("tosca", seats(seat), guest, 50);
+                seat++;
+            } catch (TakenException e) {
+                seat++;
+            } catch (SynodException e) {
+                // The outcome may be unknown, so the guest asks for the same seat again.
+            }
+        }
+    }
+
+    @Test
+    void theProjectionGoesOnWhereItWasStopped(Synod synod) {
+        BoxOffice office = new BoxOffice(events(synod));
+        office.book("tosca", seats(1, 2), "ann", 50);
+        try (Takings takings = Takings.start(events(synod))) {
+            await().atMost(SOON).until(() -> takings.of("tosca").equals(new Counted(2, 0, 100)));
+        }
+        office.cancel("tosca", 1, "ann");
+        office.book("aida", seats(1), "ann", 70);
+
+        try (Takings takings = Takings.start(events(synod))) {
+            await().atMost(SOON).until(() -> takings.of("aida").sold() > 0);
+            assertThat(takings.of("tosca")).isEqualTo(new Counted(1, 1, 50));
+            assertThat(takings.of("aida")).isEqualTo(new Counted(1, 0, 70));
+        }
+    }
+}
