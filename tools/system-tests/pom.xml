@@ -16,6 +16,7 @@
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <kubernetes-model.version>7.4.0</kubernetes-model.version>
     <!-- No other module is built beside this one, so a core is free for C2 and for a second JVM of unit tests. -->
     <synod.lint.tier>4</synod.lint.tier>
@@ -144,6 +145,13 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Holds the answers of services against the schemas of openapi.json. -->
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <version>${json-schema-validator.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- Drives the machine's own Chromium. -->

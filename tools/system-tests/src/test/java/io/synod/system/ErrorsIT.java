@@ -15,7 +15,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -45,10 +44,16 @@ class ErrorsIT {
     private static final String LEARNER = "learner-0";
     private static final String IN_MEMORY = "learner-1";
     private static final String CLIENT = "client-0";
-    private static final byte[] LARGE = new byte[1_000_000];
-    /** What needs a disk that is full to the byte, or damaged: CheckpointControllerTests and ValuesControllerTests provoke it. */
-    private static final Set<String> ELSEWHERE =
-            Set.of("PUT /api/checkpoints/{instance} 507", "GET /api/values 500");
+    private static final String LARGE = "x".repeat(1_000_000);
+    /**
+     * What needs a disk that is full to the byte, or damaged: CheckpointControllerTests and ValuesControllerTests provoke it. OpenApiIT has the
+     * cluster without streams, and the 404 that is no problem.
+     */
+    private static final Set<String> ELSEWHERE = Set.of("PUT /api/checkpoints/{instance} 507", "GET /api/values 500",
+            "POST /api/values 409", "GET /actuator/backup/{path} 404");
+    /** The one needs more streams than learners remember, and the other as many WebSockets as a service takes. */
+    private static final Set<String> TOO_COSTLY = Set.of("POST /api/appends 410", "GET /ws/submit 503");
+    private static final String APPEND = "{\"values\":[{\"value\":\"x\",\"streams\":[\"s\"]}]}";
     private static final String NO_TOKEN = "urn:synod:problem:no-token";
     private static final String ROLE_TOO_SMALL = "urn:synod:problem:role-too-small";
     private static final String TOO_MANY_TRIES = "urn:synod:problem:too-many-tries";
@@ -67,16 +72,8 @@ class ErrorsIT {
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Set<String> provoked = new TreeSet<>();
-    private final JsonNode described = description().path("paths");
-
-    private static JsonNode description() {
-        try {
-            return JSON.readTree(Files.readString(
-                    Synod.root().resolve("server/spring/src/main/resources/console/openapi.json")));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
+    private final ApiDescription api = new ApiDescription();
+    private final JsonNode described = api.paths();
 
     /** The errors that are described, such as {@code POST /api/values 400}: those of tokens, or all others. */
     private Set<String> described(boolean ofTokens) {
@@ -103,6 +100,8 @@ class ErrorsIT {
         Synod synod = new Synod(directory, ENVIRONMENT);
         try (ProcessCluster cluster = ProcessCluster.up(synod, "--learners", "2")) {
             submissions(cluster);
+            appends(cluster);
+            operations(cluster);
             reads(cluster);
             subscriptions(cluster);
             checkpoints(cluster);
@@ -114,6 +113,7 @@ class ErrorsIT {
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
         provoked.addAll(ELSEWHERE);
+        provoked.addAll(TOO_COSTLY);
         assertThat(provoked).isEqualTo(described(false));
     }
 
@@ -147,7 +147,7 @@ class ErrorsIT {
     /** Calls what an error is described of, with a token or without. */
     private HttpResponse<String> call(ProcessCluster cluster, String error, String authorization) {
         String[] parts = error.split(" ");
-        HttpRequest.Builder request = request(cluster, LEARNER, parts[1].replace("{instance}", "1"))
+        HttpRequest.Builder request = request(cluster, LEARNER, parts[1].replaceAll("\\{\\w+}", "1"))
                 .method(parts[0], parts[0].equals("GET") ? BodyPublishers.noBody() : BodyPublishers.ofString("{}"))
                 .header("Content-Type", "application/json");
         return send((authorization.isEmpty() ? request : request.header("Authorization", authorization)).build());
@@ -168,6 +168,34 @@ class ErrorsIT {
         assertThat(post(cluster, CLIENT, "/api/values", "one", "Idempotency-Key", "k").statusCode()).isEqualTo(201);
         expect("POST /api/values 422", post(cluster, LEARNER, "/api/values", "two", "Idempotency-Key", "k"),
                 "A key names one value");
+    }
+
+    private void appends(ProcessCluster cluster) {
+        assertThat(post(cluster, LEARNER, "/api/appends", APPEND, "Idempotency-Key", "a").statusCode()).isEqualTo(201);
+        expect("POST /api/appends 422",
+                post(cluster, CLIENT, "/api/appends", APPEND.replace("x", "y"), "Idempotency-Key", "a"),
+                "A key names one value");
+        expect("POST /api/appends 400", json(cluster, LEARNER, "/api/appends", "{\"iff\":[]}"),
+                "no other members than");
+        expect("POST /api/appends 403",
+                post(cluster, LEARNER, "/api/appends", APPEND, "Origin", "https://other.example"),
+                "https://other.example");
+        expect("POST /api/appends 409",
+                json(cluster, LEARNER, "/api/appends", "{\"if\":[{\"stream\":\"s\",\"unchangedSince\":\"1:0\"}]}"),
+                "read again");
+        expect("POST /api/appends 413", json(cluster, CLIENT, "/api/appends", " ".repeat(1_100_000)),
+                "it must have at most 1048576");
+        expect("GET /ws/submit 400", get(cluster, CLIENT, "/ws/submit"), "must be websocket");
+    }
+
+    private void operations(ProcessCluster cluster) {
+        expect("POST /actuator/members 400", json(cluster, "proposer-0", "/actuator/members", "{\"remove\":\"x\"}"),
+                "'x' is no node");
+        expect("POST /actuator/members 409", json(cluster, "proposer-0", "/actuator/members", "{}"),
+                "nothing would change");
+        expect("POST /actuator/rejoin 409", json(cluster, "acceptor-0", "/actuator/rejoin", "{}"), "nothing to rejoin");
+        expect("POST /actuator/backup 400", json(cluster, LEARNER, "/actuator/backup", "{\"copy\":\"a b\"}"),
+                "up to 64 letters");
     }
 
     private void reads(ProcessCluster cluster) {
@@ -334,6 +362,8 @@ class ErrorsIT {
                 "paxos.learner.storage=memory");
         expect("GET /api/checkpoints/{instance} 409", get(cluster, IN_MEMORY, "/api/checkpoints/1"),
                 "paxos.learner.storage=memory");
+        expect("POST /actuator/backup 409", json(cluster, IN_MEMORY, "/actuator/backup", "{}"),
+                "paxos.learner.storage");
         expect("POST /actuator/trim 403", trim(cluster, IN_MEMORY, "1"), "paxos.learner.can-trim=true");
         expect("POST /actuator/trim 400", trim(cluster, LEARNER, "0"), "instance is '0'; must be a whole number");
         expect("POST /actuator/trim 409", trim(cluster, LEARNER, "1000000"), "acceptors cannot trim up to instance");
@@ -355,14 +385,19 @@ class ErrorsIT {
 
     private void whileNobodyLeads(ProcessCluster cluster) {
         cluster.kill("proposer-0");
-        HttpRequest large = request(cluster, CLIENT, "/api/values").POST(BodyPublishers.ofByteArray(LARGE)).build();
+        overloadedAndNotSubmitted(cluster, "/api/values", LARGE);
+        overloadedAndNotSubmitted(cluster, "/api/appends", APPEND.replace("x", LARGE));
+        cluster.synod().run("start", "proposer", "1").requireOk();
+    }
+
+    private void overloadedAndNotSubmitted(ProcessCluster cluster, String path, String body) {
+        HttpRequest large = request(cluster, CLIENT, path).POST(BodyPublishers.ofString(body)).build();
         CompletableFuture<HttpResponse<String>> first = http.sendAsync(large, BodyHandlers.ofString());
         HttpResponse<String> second = send(large);
         HttpResponse<String> waited = first.join();
         boolean firstWaited = waited.statusCode() == 503;
-        expect("POST /api/values 429", firstWaited ? second : waited, "paxos.client.queue-bytes-max");
-        expect("POST /api/values 503", firstWaited ? waited : second, "until the deadline");
-        cluster.synod().run("start", "proposer", "1").requireOk();
+        expect("POST " + path + " 429", firstWaited ? second : waited, "paxos.client.queue-bytes-max");
+        expect("POST " + path + " 503", firstWaited ? waited : second, "until the deadline");
     }
 
     private void withoutAQuorum(ProcessCluster cluster) {
@@ -371,8 +406,13 @@ class ErrorsIT {
         cluster.signal("acceptor-1", "STOP");
         cluster.signal("acceptor-2", "STOP");
         try {
+            // Both go out at once, while the client still knows a leader.
+            CompletableFuture<HttpResponse<String>> append = http.sendAsync(
+                    request(cluster, CLIENT, "/api/appends").POST(BodyPublishers.ofString(APPEND)).build(),
+                    BodyHandlers.ofString());
             expect("POST /api/values 504", post(cluster, CLIENT, "/api/values", "x", "Accept", "*/*"),
                     "may be decided");
+            expect("POST /api/appends 504", append.join(), "may be decided");
             expect("GET /api/position 503", get(cluster, LEARNER, "/api/position?wait=100"),
                     "1 acceptors told this learner what they accepted, and 2 must");
             expect("POST /actuator/trim 503", trim(cluster, LEARNER, "1"), "too few acceptors answered");
@@ -399,6 +439,7 @@ class ErrorsIT {
         assertThat(problem.path("type").asString("")).as(error).isEqualTo(example.path("type").asString("none"));
         assertThat(problem.path("title").asString("")).as(error).isEqualTo(example.path("title").asString("none"));
         assertThat(problem.path("detail").asString("")).as(error).contains(words);
+        api.requireAnswer(parts[0] + " " + parts[1], status, "application/problem+json", body);
         provoked.add(error);
     }
 
@@ -425,9 +466,12 @@ class ErrorsIT {
         return send(request(cluster, service, path).headers(headers).POST(BodyPublishers.ofString(body)).build());
     }
 
+    private HttpResponse<String> json(ProcessCluster cluster, String service, String path, String body) {
+        return post(cluster, service, path, body, "Content-Type", "application/json");
+    }
+
     private HttpResponse<String> trim(ProcessCluster cluster, String service, String instance) {
-        return post(cluster, service, "/actuator/trim", "{\"instance\": " + instance + "}", "Content-Type",
-                "application/json");
+        return json(cluster, service, "/actuator/trim", "{\"instance\": " + instance + "}");
     }
 
     private HttpResponse<String> put(ProcessCluster cluster, String instance, String... headers) {

@@ -130,11 +130,11 @@ class HttpGuardIT {
         for (String service : SERVICES) {
             for (String call : calls(service)) {
                 String[] parts = call.split(" ");
-                if (parts[0].equals("GET") || call.equals("POST /api/tickets")) {
+                if (parts[0].equals("GET") || call.equals("POST /api/tickets") || call.equals("POST /peer/streams")) {
                     continue;
                 }
                 seen.add(call);
-                boolean submits = call.equals("POST /api/values");
+                boolean submits = call.equals("POST /api/values") || call.equals("POST /api/appends");
                 Http.Answer refused = call(service, parts[0], parts[1], submits ? "reader" : "submitter");
                 assertThat(refused.status()).as("%s: %s", service, call).isEqualTo(403);
                 assertThat(refused.json().path("type").asString()).isEqualTo("urn:synod:problem:role-too-small");
