@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SubmitQueue {
 
+    /** Entries of so many bytes leave room for a timestamp, also where a block is cut by the bytes of its body. */
+    private static final int STAMPED_BYTES_MAX =
+            ProtocolLimits.BATCH_BYTES_MAX - LogEntry.Timestamp.BYTES - EntryWriter.VALUES_OVERHEAD_BYTES;
+
     /** An entry that waits: encoded as it came, or a block of values that was cut. A value with a key is never cut. */
     private static final class Pending {
         final long client;
@@ -199,16 +203,18 @@ final class SubmitQueue {
     }
 
     /**
-     * Takes what the next instance is to decide: as much of what waits as fits into so many bytes, at least one value.
+     * Takes what the next instance is to decide: as much of what waits as fits into so many bytes, at least one value. There is
+     * always room for the timestamp, because the values of an instance without one would run at a stale time.
      *
      * @param millis the log's time, or {@link LogEntry.Timestamp#NONE}
      */
-    Batch take(int bytesMax, long millis) {
+    Batch take(int bytesWanted, long millis) {
+        boolean isStamped = millis != LogEntry.Timestamp.NONE;
+        int bytesMax = isStamped ? Math.min(bytesWanted, STAMPED_BYTES_MAX) : bytesWanted;
         Pending first = fit(queue.removeFirst(), bytesMax);
         int count = first.count;
-        int entries = 1;
+        int entries = isStamped ? 2 : 1;
         long size = first.bytes;
-        boolean isStamped = millis != LogEntry.Timestamp.NONE;
         if (first.encoded != null && !isStamped && !fitsMore(count, entries, bytesMax - size)) {
             return taken(first.encoded, count, size);
         }
@@ -220,8 +226,7 @@ final class SubmitQueue {
             entries++;
             size += next.bytes;
         }
-        if (isStamped && entries < ProtocolLimits.ENTRIES_MAX
-                && size + LogEntry.Timestamp.BYTES <= ProtocolLimits.BATCH_BYTES_MAX) {
+        if (isStamped) {
             writer.timestamp(millis);
         }
         return taken(writer.take(), count, size);

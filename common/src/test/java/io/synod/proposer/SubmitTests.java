@@ -274,6 +274,35 @@ class SubmitTests {
         }
     }
 
+    @Test
+    void aBatchWithTheMostEntriesStillEndsWithItsTimestamp() {
+        SubmitQueue queue = new SubmitQueue(ProposerSettings.Batching.DEFAULT,
+                new ProposerSettings.Queue(ProtocolLimits.ENTRIES_MAX, 1 << 24, 2));
+        Bytes renewal = new EntryWriter(64).renew(SESSION).take();
+        for (int i = 0; i < ProtocolLimits.ENTRIES_MAX; i++) {
+            queue.offer(1, renewal, true, 0);
+        }
+
+        assertStamped(queue.take(Integer.MAX_VALUE, 7).bytes());
+    }
+
+    @Test
+    void aBatchWithTheMostBytesStillEndsWithItsTimestamp() {
+        SubmitQueue queue = new SubmitQueue(ProposerSettings.Batching.DEFAULT, ProposerSettings.Queue.DEFAULT);
+        EntryWriter writer = new EntryWriter(ProtocolLimits.BATCH_BYTES_MAX).encoded(block(SESSION, 1, 16, 1_000_000));
+        int overhead = block(SESSION, 17, 1, 700_000).length() - 700_000;
+        int left = ProtocolLimits.BATCH_BYTES_MAX - block(SESSION, 1, 16, 1_000_000).length() - overhead;
+        assertThat(queue.offer(1, writer.encoded(block(SESSION, 17, 1, left)).take(), true, 0)).isNull();
+
+        assertStamped(queue.take(Integer.MAX_VALUE, 7).bytes());
+    }
+
+    private static void assertStamped(Bytes batch) {
+        Bytes stamp = new EntryWriter(64).timestamp(7).take();
+        assertThat(batch.length()).isLessThanOrEqualTo(ProtocolLimits.BATCH_BYTES_MAX);
+        assertThat(batch.slice(batch.length() - stamp.length(), stamp.length())).isEqualTo(stamp);
+    }
+
     /** With any bounds, the batches together have exactly what was submitted, in order. */
     @Test
     void batchesHaveWhatWasSubmittedInOrder() {
