@@ -44,6 +44,11 @@ final class ArrayCodec extends SharedCodec {
     }
 
     @Override
+    boolean isChangeable(Object value) {
+        return Array.getLength(value) > 0;
+    }
+
+    @Override
     long hash(@Nullable Object value, Fingerprint print) {
         return value == null ? 0 : print.ofParts(value, () -> {
             long hash = 1;

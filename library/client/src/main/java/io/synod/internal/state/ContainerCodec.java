@@ -87,6 +87,16 @@ final class ContainerCodec extends SharedCodec {
         return ContainerForm.whyNeedsConstructor(value);
     }
 
+    @Override
+    boolean isChangeable(Object value) {
+        return ContainerForm.isChangeable(value);
+    }
+
+    @Override
+    boolean hasUnstoredParts(Object value) {
+        return ContainerForm.hasUnstoredParts(value);
+    }
+
     private void writeAll(Collection<?> elements, boolean ordered, StateWriter out) {
         if (ordered || !out.isCanonical()) {
             for (Object element : elements) {

@@ -107,6 +107,28 @@ record ContainerForm(int order, int kind, boolean isUnmodifiable) {
         return TRAITS.get(container.getClass()).whyNeedsConstructor;
     }
 
+    static boolean isChangeable(Object container) {
+        return !TRAITS.get(container.getClass()).isUnmodifiable;
+    }
+
+    /** Returns whether a container is of a class that is not stored, or is a map in the order of access. */
+    static boolean hasUnstoredParts(Object container) {
+        if (container instanceof LinkedHashMap<?, ?> map && map.getClass() == LinkedHashMap.class) {
+            @SuppressWarnings("unchecked") // the probe is emptied first
+            LinkedHashMap<Integer, Integer> probe = (LinkedHashMap<Integer, Integer>) map.clone();
+            probe.clear();
+            List.of(1, 2, 1).forEach(key -> probe.put(key, key));
+            return probe.firstEntry().getKey() == 2;
+        }
+        return TRAITS.get(container.getClass()).kind == 0;
+    }
+
+    /** Returns whether a value may be one of the JDK's views or wrappers, which pass changes on to another container. */
+    static boolean mayBeView(@Nullable Object value) {
+        return (value instanceof Collection || value instanceof Map) && value.getClass().getName().startsWith("java.")
+                && value.getClass().getName().contains("$") && isChangeable(value);
+    }
+
     /** Writes the form of a container, and returns whether the container has an order. */
     static boolean write(Object container, StateWriter out) {
         boolean ordered =

@@ -3,8 +3,8 @@ package io.synod.internal.state;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Makes the objects into which stored fields are read. */
 final class Instances {
@@ -33,11 +33,11 @@ final class Instances {
         }
     };
 
-    private static final ClassValue<Optional<Object>> MODELS = new ClassValue<>() {
+    private static final ClassValue<List<Object>> MODELS = new ClassValue<>() {
         @Override
-        protected Optional<Object> computeValue(Class<?> type) {
-            return hasPlainConstructor(type) && !Modifier.isAbstract(type.getModifiers()) ? Optional.of(make(type))
-                    : Optional.empty();
+        protected List<Object> computeValue(Class<?> type) {
+            return hasPlainConstructor(type) && !Modifier.isAbstract(type.getModifiers())
+                    ? List.of(make(type), make(type)) : List.of();
         }
     };
 
@@ -56,12 +56,12 @@ final class Instances {
         return BARE.get(type).isPresent();
     }
 
-    /** Returns an object as the constructor without arguments makes it, only to be looked at; null if there is no such constructor. */
-    static @Nullable Object modelOf(Class<?> type) {
-        return MODELS.get(type).orElse(null);
+    /** Returns two objects as the constructor without arguments makes them, only to be looked at; none if there is no such constructor. */
+    static List<Object> modelsOf(Class<?> type) {
+        return MODELS.get(type);
     }
 
-    private static boolean hasTransientField(Class<?> type) {
+    static boolean hasTransientField(Class<?> type) {
         return Arrays.stream(type.getDeclaredFields()).anyMatch(StateField::isLeftOut)
                 || (type.getSuperclass() != null && hasTransientField(type.getSuperclass()));
     }

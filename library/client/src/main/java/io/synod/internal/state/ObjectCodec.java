@@ -4,6 +4,7 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ final class ObjectCodec extends SharedCodec {
     private final List<StateField> additions = new ArrayList<>();
 
     private final AtomicReferenceArray<@Nullable Order> orders = new AtomicReferenceArray<>(2);
+    private volatile @Nullable Set<Object> shared;
     private boolean asked;
 
     /** The fields are added by {@link #resolve}, since an object may hold others of its own type. */
@@ -65,6 +67,21 @@ final class ObjectCodec extends SharedCodec {
         slots.add(new Slot(stored().parts().getLast(), field, field.codec()));
     }
 
+    /** Returns the fields that this process's class has. */
+    List<StateField> fields() {
+        return fields;
+    }
+
+    /** Returns the changeable values that the constructor without arguments gives to all objects, such as static defaults. */
+    Set<Object> shared() {
+        Set<Object> known = shared;
+        if (known == null) {
+            known = Constructed.sharedBy(type, fields);
+            shared = known;
+        }
+        return known;
+    }
+
     /** Returns the fields that the stored version lacks. */
     List<StateField> additions() {
         return additions;
@@ -98,6 +115,7 @@ final class ObjectCodec extends SharedCodec {
         if (value == null) {
             out.writeByte(0);
         } else if (!out.writeReference(value)) {
+            out.met(this, value);
             writeFields(value, out, true);
         }
     }
@@ -133,6 +151,17 @@ final class ObjectCodec extends SharedCodec {
     }
 
     @Override
+    boolean isChangeable(Object value) {
+        return fields.stream().anyMatch(field -> !field.isConstant());
+    }
+
+    @Override
+    boolean hasUnstoredParts(Object value) {
+        return Instances.hasTransientField(type);
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // the very object is meant
     Object readNew(StateReader in, @Nullable Object existing) {
         int at = in.position();
         int head = in.readHead(stored().layout());
@@ -142,16 +171,27 @@ final class ObjectCodec extends SharedCodec {
                 : Objects.requireNonNullElseGet(fitting,
                         () -> in.isTrial() ? Instances.makeBare(type) : Instances.make(type));
         in.made(at, value);
+        if (value != fitting && !in.isTrial()) {
+            in.spare(shared());
+        }
         in.deeper(() -> {
             for (Slot slot : order.others) {
                 if (slot.field == null) {
                     slot.codec.read(in, null);
                 } else {
-                    slot.field.set(value, slot.codec.read(in, in.isTrial() ? null : slot.field.get(value)));
+                    slot.field.set(value, slot.codec.read(in, toFill(slot.field, value, in)));
                 }
             }
         });
         return value;
+    }
+
+    /** Returns what the next value may be read into; null if it is to be made afresh. */
+    private static @Nullable Object toFill(StateField field, Object owner, StateReader in) {
+        Object held = in.isTrial() ? null : field.get(owner);
+        // Only the existing object has the constants of one that was stored without them.
+        return !in.spares(held) || field.codec() instanceof ObjectCodec && (in.peek() & StateWriter.WITH_FINALS) == 0
+                ? held : null;
     }
 
     /** Returns an object with the stored constants. The constants of an existing object are not changed, because that object may be shared. */

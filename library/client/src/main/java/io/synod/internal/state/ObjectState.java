@@ -1,12 +1,13 @@
 package io.synod.internal.state;
 
 import java.lang.reflect.Field;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Writes and restores the fields of a replicated object, in this process's version or in another. Not thread-safe. */
 public final class ObjectState {
@@ -25,8 +26,13 @@ public final class ObjectState {
         }
     }
 
-    /** What a field held when the object was new: the value itself, which knows its comparator, and its contents. */
-    private record Initial(@Nullable Object value, byte[] bytes) {}
+    /**
+     * What a field held when the object was new.
+     *
+     * @param links put back the values that the contents are read into, which know their comparators
+     * @param changeable the changeable values that the field led to
+     */
+    private record Initial(List<Constructed.Link> links, byte[] bytes, Set<Object> changeable) {}
 
     private final Object object;
     private final Map<String, StateField> fields = new LinkedHashMap<>();
@@ -78,8 +84,10 @@ public final class ObjectState {
         // A field may lead back to the object, whose other fields are not meant.
         out.writeByte(StateWriter.PRESENT);
         out.remember(object, 0);
+        Set<Object> changeable = Constructed.identitySet();
+        out.collectChangeable(changeable);
         field.write(object, field.codec(), out, true);
-        return new Initial(field.get(object), out.toByteArray());
+        return new Initial(Constructed.toFill(object, own.codec, field), out.toByteArray(), changeable);
     }
 
     /** Returns the fields as this process's code has them. */
@@ -90,10 +98,24 @@ public final class ObjectState {
     /**
      * Returns the fields as another version has them.
      *
-     * @throws IllegalArgumentException if a field has changed its type
+     * @throws IllegalArgumentException if a field has changed its type, or a new field holds a part of the older state
      */
     public Fields bind(StoredType stored, Evolution evolution) {
-        return new Fields(own.codec.bind(stored, evolution, object.getClass().getSimpleName()));
+        ObjectCodec bound = own.codec.bind(stored, evolution, object.getClass().getSimpleName());
+        bound.additions().forEach(added -> requireApart(added, bound.additions()));
+        return new Fields(bound);
+    }
+
+    /** A new field gets its initial contents again after each command, which would wipe what it shares with the older state. */
+    private void requireApart(StateField added, List<StateField> additions) {
+        Set<Object> held = Objects.requireNonNull(initials.get(added)).changeable;
+        initials.forEach((field, initial) -> {
+            if (!additions.contains(field) && !Collections.disjoint(held, initial.changeable)) {
+                throw new IllegalArgumentException("the new field " + object.getClass().getSimpleName() + "."
+                        + added.name() + " begins with an object that the field " + field.name()
+                        + " holds too. Give it a value of its own, or let it begin with null and set it in a migration");
+            }
+        });
     }
 
     /**
@@ -116,7 +138,7 @@ public final class ObjectState {
 
     /** Puts the object back into the state that it had when it was new. */
     public void reset() {
-        initials.forEach((field, initial) -> field.set(object, initial.value));
+        initials.values().forEach(initial -> initial.links.forEach(Constructed.Link::set));
         readInto(object, own, new StateReader(initialState).asSnapshot());
     }
 
@@ -129,10 +151,12 @@ public final class ObjectState {
     public void resetAdditions(Fields version) {
         for (StateField field : version.codec.additions()) {
             Initial initial = Objects.requireNonNull(initials.get(field));
+            // A view may show the older state, which filling it would wipe.
+            initial.links.forEach(link -> (ContainerForm.mayBeView(link.value()) ? link.emptied() : link).set());
             StateReader in = new StateReader(initial.bytes).asSnapshot();
             in.readByte();
             in.made(0, object);
-            field.set(object, field.codec().read(in, initial.value));
+            field.set(object, field.codec().read(in, field.get(object)));
             in.end();
         }
     }

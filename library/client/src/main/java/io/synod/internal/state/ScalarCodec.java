@@ -207,6 +207,11 @@ final class ScalarCodec extends SharedCodec {
     }
 
     @Override
+    boolean isChangeable(Object value) {
+        return !isImmutableScalar();
+    }
+
+    @Override
     Object readNew(StateReader in, @Nullable Object existing) {
         in.readByte();
         return reader.apply(in);

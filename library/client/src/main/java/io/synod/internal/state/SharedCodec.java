@@ -18,6 +18,7 @@ abstract class SharedCodec extends StateCodec {
             out.writeByte(0);
         } else if (!out.writeReference(value)) {
             out.requireRestorable(this, value);
+            out.met(this, value);
             writeNew(value, out);
         }
     }

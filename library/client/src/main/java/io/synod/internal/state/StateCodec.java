@@ -48,6 +48,16 @@ public abstract class StateCodec {
         return null;
     }
 
+    /** Returns whether a value itself can change, apart from the values that it holds. */
+    boolean isChangeable(Object value) {
+        return false;
+    }
+
+    /** Returns whether a value may have something that is not stored, so that one which is made afresh lacks it. */
+    boolean hasUnstoredParts(Object value) {
+        return false;
+    }
+
     /** Returns the type as one would write it, with the parts of the application's own types. The text changes whenever those parts change. */
     public abstract String description();
 

@@ -105,11 +105,13 @@ final class StateField {
         return Modifier.isFinal(field.getModifiers());
     }
 
-    /** Returns whether the owner's constructor without arguments puts a value of the same kind into the field. */
+    /** Returns whether the owner's constructor without arguments puts a new value of the same kind into the field. */
+    @SuppressWarnings("ReferenceEquality") // a value that all owners share is never filled
     boolean isMadeWithOwner(Object value) {
-        Object model = Instances.modelOf(field.getDeclaringClass());
-        Object made = model == null ? null : get(model);
-        return made != null && made.getClass() == value.getClass() && Sorting.of(made) == Sorting.of(value);
+        List<Object> models = Instances.modelsOf(field.getDeclaringClass());
+        Object made = models.isEmpty() ? null : get(models.getFirst());
+        return made != null && made != get(models.getLast()) && made.getClass() == value.getClass()
+                && Sorting.of(made) == Sorting.of(value);
     }
 
     /**

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link StateWriter} wrote. Damaged bytes end in {@link IllegalArgumentException}. Not for several threads. */
@@ -15,8 +16,7 @@ public final class StateReader {
     private static final int FORMER_BITS = 9;
 
     /** Puts each element after those before it. */
-    @SuppressWarnings("UnusedVariable") // no element is looked at
-    private static final Comparator<Object> IN_STORED_ORDER = (one, other) -> 1;
+    private static final Comparator<Object> IN_STORED_ORDER = (unusedOne, unusedOther) -> 1;
 
     private final byte[] bytes;
     private final int end;
@@ -29,6 +29,7 @@ public final class StateReader {
     private @Nullable References references;
     private boolean isSnapshot;
     private boolean isTrial;
+    private @Nullable Set<Object> spared;
 
     public StateReader(byte[] bytes, int offset, int length) {
         this(bytes, offset, length, null);
@@ -86,6 +87,20 @@ public final class StateReader {
     @Nullable
     References references() {
         return references;
+    }
+
+    /** Names values that others hold too, so that nothing is read into them. */
+    void spare(Set<Object> shared) {
+        if (!shared.isEmpty()) {
+            if (spared == null) {
+                spared = Constructed.identitySet();
+            }
+            spared.addAll(shared);
+        }
+    }
+
+    boolean spares(@Nullable Object value) {
+        return spared != null && spared.contains(value);
     }
 
     /** Says which value begins at a position, before its parts are read. */

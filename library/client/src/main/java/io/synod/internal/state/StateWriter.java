@@ -48,6 +48,7 @@ public final class StateWriter {
     private boolean isLenient;
     private Set<Field> madeByConstructor = Set.of();
     private boolean isFirstSnapshot;
+    private @Nullable Set<Object> changeable;
 
     /** How many of the levels around the present value are plain objects. */
     private int objectDepth;
@@ -135,6 +136,18 @@ public final class StateWriter {
     void remember(Object value, int position) {
         if (positions != null) {
             positions.putIfAbsent(value, position);
+        }
+    }
+
+    /** Has the changeable values that are written from now on added to a set. */
+    void collectChangeable(Set<Object> into) {
+        changeable = into;
+    }
+
+    /** Says that a value is written for the first time. */
+    void met(StateCodec codec, Object value) {
+        if (changeable != null && codec.isChangeable(value)) {
+            changeable.add(value);
         }
     }
 
