@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes a hash of values that is the same in every process for equal values. It depends neither on the order of a hash table, nor
  * on which equal objects are one object. Each object of a plain class counts once for itself, and where it is held only with its
- * immutable fields, so cycles and much sharing cost nothing. Not thread-safe.
+ * immutable fields, so cycles and much sharing cost nothing. So does each record that can be part of a cycle. Not thread-safe.
  */
 public final class Fingerprint {
 
@@ -70,7 +70,7 @@ public final class Fingerprint {
         return value == root;
     }
 
-    /** Returns the hash of a record, an array or a container. One that holds itself counts as 0 there. */
+    /** Returns the hash of a record, an array or a container. Every cycle is cut by {@link #visitLater} before it leads back here. */
     long ofParts(Object value, LongSupplier parts) {
         if (nesting.depth() < REMEMBERED_FROM_DEPTH) {
             return nesting.deeper(parts::getAsLong);
@@ -79,7 +79,7 @@ public final class Fingerprint {
             remembered = new IdentityHashMap<>();
         }
         IdentityHashMap<Object, Long> table = remembered;
-        Long known = table.putIfAbsent(value, 0L);
+        Long known = table.get(value);
         if (known == null) {
             known = nesting.deeper(parts::getAsLong);
             table.put(value, known);

@@ -125,13 +125,24 @@ final class RecordCodec extends SharedCodec {
 
     @Override
     long hash(@Nullable Object value, Fingerprint print) {
-        return value == null ? 0 : print.ofParts(value, () -> {
-            long hash = 1;
-            for (Slot slot : slots) {
+        if (value == null) {
+            return 0;
+        }
+        if (!stored().canHoldItself()) {
+            return print.ofParts(value, () -> hashComponents(value, print, false));
+        }
+        print.visitLater(value, () -> hashComponents(value, print, false));
+        return hashComponents(value, print, true);
+    }
+
+    private long hashComponents(Object value, Fingerprint print, boolean onlyImmutable) {
+        long hash = 1;
+        for (Slot slot : slots) {
+            if (!onlyImmutable || slot.codec.stored().isImmutable()) {
                 hash = Fingerprint.next(hash, slot.codec.hash(get(slot, value), print));
             }
-            return hash;
-        });
+        }
+        return hash;
     }
 
     @Override

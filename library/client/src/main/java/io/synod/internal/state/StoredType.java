@@ -39,6 +39,7 @@ public final class StoredType {
     private final List<Part> parts = new ArrayList<>();
     private int layout;
     private volatile @Nullable Boolean immutable;
+    private volatile @Nullable Boolean cyclic;
 
     StoredType(Kind kind, String name) {
         this.kind = kind;
@@ -104,6 +105,21 @@ public final class StoredType {
             case CUSTOM, ARRAY, CONTAINER, OBJECT -> false;
             case OPTIONAL, RECORD, SEALED -> parts.stream().allMatch(part -> part.requireType().isImmutable(asked));
         };
+    }
+
+    /** Returns whether a value can hold itself without a plain object in between. All parts must have been added. */
+    boolean canHoldItself() {
+        Boolean known = cyclic;
+        if (known == null) {
+            known = !isImmutable() && leadsTo(this, new HashSet<>());
+            cyclic = known;
+        }
+        return known;
+    }
+
+    private boolean leadsTo(StoredType wanted, Set<StoredType> asked) {
+        return kind != Kind.OBJECT && asked.add(this) && parts.stream().map(Part::type)
+                .anyMatch(type -> type != null && (type.equals(wanted) || type.leadsTo(wanted, asked)));
     }
 
     @Override
