@@ -109,6 +109,10 @@ public final class LocalCopy<T> {
             machine.restore(snapshot, order);
         } else {
             machine.restoreFormer(snapshot, order);
+            String why = copy.storesFields() ? machine.whyNotFirst() : null;
+            if (why != null) {
+                throw new IllegalArgumentException(why);
+            }
         }
         machine.adopt();
     }

@@ -155,4 +155,16 @@ class EvolutionTests {
 
         assertThat(hall).usingRecursiveComparison().isEqualTo(restored(new Second(), first()));
     }
+
+    @Version(2)
+    static final class WithANumber implements Hall {
+        int sold;
+    }
+
+    @Test
+    void aStateWithoutAVersionIsNotTakenForALaterOne() {
+        byte[] ofFormat2 = new LocalCopy<>(Hall.class, new WithoutANumber()).saveCanonical();
+
+        assertThatThrownBy(() -> restored(new WithANumber(), ofFormat2)).hasMessageContaining("without versions");
+    }
 }

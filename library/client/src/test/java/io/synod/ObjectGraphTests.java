@@ -3,15 +3,18 @@ package io.synod;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.internal.replicate.ObjectMachine;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -186,5 +189,58 @@ class ObjectGraphTests {
 
         assertThat(thrown.by).isNotSameAs(town.people).singleElement().isEqualTo(ann).isNotSameAs(ann);
         assertThat(thrown.first).isEqualTo(ann).isNotSameAs(ann);
+    }
+
+    record Junction(String name, List<Junction> next) {}
+
+    interface Roads {
+        @Command
+        List<String> add(String name);
+    }
+
+    static final class Network implements Roads {
+        final Map<String, Junction> junctions = new HashMap<>();
+        final List<String> names = new ArrayList<>();
+
+        Junction at(int number) {
+            return junctions.computeIfAbsent("n" + number, name -> new Junction(name, new ArrayList<>()));
+        }
+
+        @Override
+        public List<String> add(String name) {
+            List<String> before = names.subList(0, names.size());
+            names.add(name);
+            return before;
+        }
+    }
+
+    @Test
+    void cyclesThroughRecordsComeBackAndAreCompared() {
+        Network network = new Network();
+        var machine = new ObjectMachine<>(Annotations.copyOf(Roads.class, network), ObjectMachine.Observer.NONE);
+        machine.adopt();
+        Random random = new Random(1);
+        for (int i = 0; i < 40; i++) {
+            network.at(random.nextInt(20)).next().add(network.at(random.nextInt(20)));
+        }
+        long before = machine.fingerprint();
+
+        machine.save().check().run();
+        machine.restore(machine.save().bytes(), random);
+
+        assertThat(machine.fingerprint()).isEqualTo(before);
+        network.at(0).next().add(network.at(1));
+        assertThat(machine.fingerprint()).isNotEqualTo(before);
+    }
+
+    @Test
+    void aResultThatCannotBeReadFailsOnlyItsCall() {
+        Network network = new Network();
+        LocalCopy<Roads> roads = new LocalCopy<>(Roads.class, network);
+
+        Outcome outcome = roads.apply(roads.record(to -> to.add("a")).getFirst());
+
+        assertThat(outcome.failure()).hasMessageContainingAll("add has run", "ConcurrentModificationException");
+        assertThat(network.names).containsExactly("a");
     }
 }

@@ -2,6 +2,7 @@ package io.synod.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.synod.Command;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.IntSupplier;
@@ -172,5 +174,85 @@ class FailingCommandsTests {
         cluster.restart(0);
 
         await().atMost(SOON).ignoreException(RefusedException.class).until(() -> copy.read().show().equals("10/0/0"));
+    }
+
+    @Test
+    void aCopyThatHangsInItsReplayNamesTheCommand() {
+        Replicated<Machine> sound = copy(cluster.connect(), () -> 1);
+        sound.read().show();
+        // The command must follow the first snapshot.
+        await().during(Duration.ofSeconds(1)).until(() -> sound.read().show().equals("10/0/0"));
+        sound.call().move();
+        Semaphore returns = new Semaphore(0);
+        Replicated<Machine> fresh = copy(cluster.connect(), () -> {
+            returns.acquireUninterruptibly();
+            return 1;
+        });
+
+        try {
+            assertThatThrownBy(fresh.read()::show).message().containsPattern("command at \\d+:\\d+");
+        } finally {
+            returns.release();
+        }
+    }
+
+    interface Desk {
+        @Command
+        int sign();
+
+        @Query
+        int look();
+    }
+
+    /** Runs its query, and its command before that throws, for as long as a test likes. */
+    static final class SlowDesk implements Desk {
+        final transient Semaphore entered = new Semaphore(0);
+        final transient Semaphore returns = new Semaphore(0);
+
+        @Override
+        public int sign() {
+            look();
+            throw new IllegalStateException("no ink");
+        }
+
+        @Override
+        public int look() {
+            entered.release();
+            returns.acquireUninterruptibly();
+            return 0;
+        }
+    }
+
+    @Test
+    void aSlowQueryIsNotBlamedOnTheCommandThatWaitsForIt() {
+        SlowDesk desk = new SlowDesk();
+        Replicated<Desk> copy = cluster.synod().replicate("desk", Desk.class, desk);
+        Thread.ofPlatform().daemon().start(() -> catchThrowable(copy.read()::look));
+        desk.entered.acquireUninterruptibly();
+
+        try {
+            assertThat(copy.async(Desk::sign)).failsWithin(SOON).withThrowableThat().withMessageContaining("a query")
+                    .withMessageNotContaining("skip");
+        } finally {
+            desk.returns.release(2);
+        }
+    }
+
+    @Test
+    void anAnswerThatIsHeldBackHasADeadline() {
+        SlowDesk other = new SlowDesk();
+        other.returns.release(2);
+        Replicated<Desk> second = cluster.connect().replicate("desk", Desk.class, other);
+        second.read().look();
+        SlowDesk desk = new SlowDesk();
+        Replicated<Desk> copy = cluster.connect().replicate("desk", Desk.class, desk);
+        CompletableFuture<?> signed = CompletableFuture.runAsync(copy.call()::sign);
+        desk.entered.acquireUninterruptibly();
+
+        cluster.kill(0);
+        desk.returns.release();
+
+        assertThat(signed).failsWithin(Duration.ofSeconds(10)).withThrowableThat()
+                .withCauseInstanceOf(UnknownOutcomeException.class);
     }
 }

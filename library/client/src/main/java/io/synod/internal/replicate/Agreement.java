@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Agreement {
 
-    /** A check waits so long for the copies that were heard of before. Those that stay silent are not waited for again. */
+    /**
+     * A check waits so long for the copies that were heard of before, counted from when this copy reads its own report in the log. Those
+     * that stay silent are not waited for again.
+     */
     static final long REPORTS_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final int CHECKS_MAX = 64;
@@ -33,6 +36,7 @@ final class Agreement {
         final Map<Long, Notice.Report> reports = new HashMap<>();
         final Set<Long> awaited = new HashSet<>();
         final CompletableFuture<Void> agreed = new CompletableFuture<>();
+        boolean isReported;
         long untilNanos;
         boolean isOpen = true;
     }
@@ -116,17 +120,29 @@ final class Agreement {
     }
 
     /** Begins a check with this copy's report. The future is completed once this copy is found right, and fails otherwise. */
-    synchronized CompletableFuture<Void> begin(Notice.Report own, long nowNanos) {
+    synchronized CompletableFuture<Void> begin(Notice.Report own) {
         Check check = new Check();
         check.reports.put(self, own);
         check.awaited.addAll(others);
-        check.untilNanos = nowNanos + REPORTS_NANOS;
         checks.put(own.instance(), check);
         if (checks.size() > CHECKS_MAX) {
             checks.pollFirstEntry().getValue().agreed
                     .completeExceptionally(new Failure("too many checks were under way"));
         }
         return check.agreed;
+    }
+
+    /**
+     * Says that this copy's reports up to an instance have come back through the log, or never will. Until then the reports of the
+     * others may stand behind the same backlog.
+     */
+    synchronized void reported(long instance, long nowNanos) {
+        for (Check check : checks.headMap(instance, true).values()) {
+            if (!check.isReported) {
+                check.isReported = true;
+                check.untilNanos = nowNanos + REPORTS_NANOS;
+            }
+        }
     }
 
     /** Takes another copy's report. */
@@ -162,7 +178,7 @@ final class Agreement {
             if (!check.isOpen) {
                 continue;
             }
-            if (!check.awaited.isEmpty() && nowNanos - check.untilNanos < 0) {
+            if (!check.awaited.isEmpty() && (!check.isReported || nowNanos - check.untilNanos < 0)) {
                 break;
             }
             check.isOpen = false;

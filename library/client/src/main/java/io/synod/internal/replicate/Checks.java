@@ -86,8 +86,11 @@ final class Checks {
         parts.lock().readLock().lock();
         try {
             Notice.Report report = new Notice.Report(instance, digest(), machine.throwCount());
-            CompletableFuture<Void> agreed = parts.agreement().begin(report, System.nanoTime());
-            notices.send(report);
+            CompletableFuture<Void> agreed = parts.agreement().begin(report);
+            var unused = notices.submit(report).exceptionally(lost -> {
+                parts.agreement().reported(instance, System.nanoTime());
+                return instance;
+            });
             if (storesSnapshot && machine.isWhole() && machine.generation() >= 0) {
                 schedule.take(log, instance, machine::save, agreed);
             }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,21 @@ final class CopyEntries implements ObjectMachine.Observer {
     /** The log's time at a moment of this process's monotonic clock. */
     private record Reading(long millis, long nanos, boolean isLive) {}
 
+    /** What the thread that applies entries does. */
+    enum Phase {
+        IDLE,
+        /** An entry waits for the write lock, which a query or the trial of a migration keeps from it. */
+        WAITING,
+        /** An entry has the write lock. */
+        RUNNING;
+
+        private static final List<Phase> ALL = List.of(values());
+
+        static Phase of(long step) {
+            return ALL.get((int) (step % ALL.size()));
+        }
+    }
+
     private final CopyParts parts;
     private final MachineEntry layout;
     private final ObjectMachine<?> machine;
@@ -31,10 +47,11 @@ final class CopyEntries implements ObjectMachine.Observer {
     private final Checks checks;
     private final Rollout rollout;
     private final StateAudit audit;
+    private final long deadlineNanos;
     private final List<Object> events = new ArrayList<>();
     private final CompletableFuture<Void> present = new CompletableFuture<>();
 
-    /** Counts the beginnings and ends of entries, so it is odd while one runs. */
+    /** Counts the changes of the {@link Phase}. */
     private final AtomicLong step = new AtomicLong();
 
     private Runnable wake = () -> {};
@@ -52,7 +69,9 @@ final class CopyEntries implements ObjectMachine.Observer {
     private volatile long errorNanos = System.nanoTime();
     private volatile Reading reading = new Reading(0, System.nanoTime(), false);
 
-    CopyEntries(CopyParts parts, ObjectCopy<?> copy, SnapshotSchedule schedule, Notices notices) {
+    /** @param deadlineNanos how long an answer is held back at most */
+    CopyEntries(CopyParts parts, ObjectCopy<?> copy, SnapshotSchedule schedule, Notices notices, long deadlineNanos) {
+        this.deadlineNanos = deadlineNanos;
         this.parts = parts;
         this.layout = new MachineEntry(parts.name());
         this.machine = new ObjectMachine<>(copy, this);
@@ -112,6 +131,8 @@ final class CopyEntries implements ObjectMachine.Observer {
         logId = of;
         skips = skipped;
         checks.onRestart();
+        // This copy's reports may come to it within the snapshot.
+        parts.agreement().reported(Long.MAX_VALUE, System.nanoTime());
         if (present.isDone()) {
             replayed = Math.max(replayed, Math.max(instance, parts.progress().applied()));
         }
@@ -173,7 +194,6 @@ final class CopyEntries implements ObjectMachine.Observer {
             reading = new Reading(millis, System.nanoTime(), !isReplay());
         }
         stamp = millis;
-        step.lazySet(step.getPlain() + 1);
         try {
             long caller = in.readLong();
             long number = in.readLong();
@@ -186,10 +206,33 @@ final class CopyEntries implements ObjectMachine.Observer {
             throw new Failure("the entry at " + position() + " cannot be applied: " + e.getMessage(), e);
         } catch (IllegalStateException e) {
             throw new Failure("at " + position() + " " + e.getMessage() + ". " + howToSkip(), e);
-        } finally {
-            step.lazySet(step.getPlain() + 1);
+        } catch (Failure e) {
+            throw new Failure("at " + position() + " " + e.getMessage(), e);
+        } catch (RuntimeException | Error e) {
+            throw new Failure("the entry at " + position() + " has failed with " + e + ". " + howToSkip(), e);
         }
         tellEvents();
+    }
+
+    private void lock() {
+        step.lazySet(step.getPlain() + 1);
+        parts.lock().writeLock().lock();
+        step.lazySet(step.getPlain() + 1);
+    }
+
+    private void unlock() {
+        step.lazySet(step.getPlain() + 1);
+        parts.lock().writeLock().unlock();
+    }
+
+    /** Changes the state for the present entry. */
+    private void write(Runnable change) {
+        lock();
+        try {
+            change.run();
+        } finally {
+            unlock();
+        }
     }
 
     private boolean isSkipped() {
@@ -198,7 +241,7 @@ final class CopyEntries implements ObjectMachine.Observer {
         }
         log.log(System.Logger.Level.WARNING, () -> "This copy of '" + parts.name() + "' passes over the entry at "
                 + position() + ", as an operator has said");
-        parts.write(() -> machine.skip(stamp));
+        write(() -> machine.skip(stamp));
         return true;
     }
 
@@ -212,12 +255,12 @@ final class CopyEntries implements ObjectMachine.Observer {
         boolean isOwn = caller == parts.caller();
         CallResult result;
         String unstorable;
-        parts.lock().writeLock().lock();
+        lock();
         try {
             result = machine.apply(in, stamp, isOwn);
             unstorable = isOwn ? audit.afterCommand() : null;
         } finally {
-            parts.lock().writeLock().unlock();
+            unlock();
         }
         Call call = isOwn ? parts.calls().remove(number) : null;
         if (call != null) {
@@ -234,9 +277,17 @@ final class CopyEntries implements ObjectMachine.Observer {
         } else if (confirmed == null) {
             call.complete(result);
         } else {
-            var unused = confirmed.handle(
-                    (none, failure) -> failure == null ? call.complete(result) : call.completeExceptionally(failure));
+            // The timeout ends only this answer's wait, since each hold has a future of its own.
+            var unused = confirmed.orTimeout(deadlineNanos, TimeUnit.NANOSECONDS).handle((none,
+                    failure) -> failure == null ? call.complete(result)
+                            : call.completeExceptionally(explained(failure)));
         }
+    }
+
+    private Throwable explained(Throwable failure) {
+        return failure instanceof TimeoutException ? new Failure.OutcomeUnknown("the command has run at this copy of '"
+                + parts.name() + "', but the cluster does not answer whether it had the same outcome at the others")
+                : failure;
     }
 
     private void notice(long caller, @Nullable Notice notice) {
@@ -244,10 +295,10 @@ final class CopyEntries implements ObjectMachine.Observer {
         parts.agreement().heardOf(caller);
         switch (notice) {
             case null -> {}
-            case Notice.Define(Schema schema) -> parts.write(() -> versionChanged(machine.define(schema), isOwn));
-            case Notice.Activation(int generation, Schema schema) -> {
+            case Notice.Define(Schema schema) -> write(() -> define(schema, isOwn));
+            case Notice.Activation activation -> {
                 if (!isSkipped()) {
-                    parts.write(() -> versionChanged(machine.activate(generation, schema, stamp), isOwn));
+                    write(() -> activate(activation, isOwn));
                 }
             }
             case Notice.Tick unused -> tick();
@@ -259,7 +310,13 @@ final class CopyEntries implements ObjectMachine.Observer {
                 }
             }
             case Notice.Check check -> check(check, isOwn);
-            case Notice.Report report -> parts.agreement().onReport(caller, report);
+            case Notice.Report report -> {
+                if (isOwn) {
+                    parts.agreement().reported(report.instance(), System.nanoTime());
+                } else {
+                    parts.agreement().onReport(caller, report);
+                }
+            }
             case Notice.SnapshotRequest unused -> {
                 parts.agreement().left(caller);
                 if (!isReplay() && !isOwn) {
@@ -271,33 +328,52 @@ final class CopyEntries implements ObjectMachine.Observer {
         wake.run();
     }
 
-    private void versionChanged(boolean changed, boolean isOwn) {
-        if (!changed) {
+    private void define(Schema schema, boolean isOwn) {
+        if (machine.define(schema)) {
+            versionChanged(isOwn);
+        }
+    }
+
+    private void activate(Notice.Activation activation, boolean isOwn) {
+        if (activation.migrates()) {
+            machine.requireMigration(activation.generation(), activation.schema());
+        }
+        int before = machine.activeNumber();
+        if (!machine.activate(activation.generation(), activation.schema(), stamp)) {
             return;
         }
+        versionChanged(isOwn);
+        if (!isReplay()) {
+            log.log(System.Logger.Level.INFO,
+                    () -> describeActivation(parts.name(), before, machine.activeNumber(), position()));
+        }
+    }
+
+    static String describeActivation(String name, int from, int to, String position) {
+        return (from == to ? "Additions to version " + to + " of '" + name + "' are"
+                : "Version " + to + " of '" + name + "' is") + " active from " + position + " on";
+    }
+
+    private void versionChanged(boolean isOwn) {
         rollout.onOtherActivation(System.nanoTime());
         if (isOwn || isReplay()) {
             schedule.require();
-        }
-        if (machine.generation() > 0 && !isReplay()) {
-            log.log(System.Logger.Level.INFO, () -> "Version " + machine.activeNumber() + " of '" + parts.name()
-                    + "' is active from " + position() + " on");
         }
     }
 
     private void tick() {
         checks.onCommand();
         if (!isSkipped()) {
-            parts.write(() -> machine.tick(stamp));
+            write(() -> machine.tick(stamp));
         }
     }
 
     private void delete(long operator) {
         if (!isReplay()) {
-            throw new Failure("an operator has deleted the object at " + position());
+            throw new Failure("an operator has deleted the object");
         }
         parts.agreement().left(operator);
-        parts.write(machine::delete);
+        write(machine::delete);
     }
 
     private void proposal(long caller, Schema schema) {

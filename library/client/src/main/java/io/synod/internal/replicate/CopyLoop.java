@@ -43,6 +43,7 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
 
     private volatile @Nullable LogFeed feed;
     private volatile long restored;
+    private volatile @Nullable Failure halted;
     private long millis;
 
     /**
@@ -80,6 +81,12 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
         LockSupport.unpark(thread);
     }
 
+    /** Stops the copy for good. */
+    void halt(Failure why) {
+        halted = why;
+        reload();
+    }
+
     private void run() {
         CopyStatus status = parts.status();
         try {
@@ -87,8 +94,13 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
                 try (LogFeed open = begin()) {
                     feed = open;
                     entries.endLoading();
-                    while (!status.isClosed() && entries.wrongAt() == 0 && !(open.isLacking() && hasNewerSnapshot())) {
+                    while (!status.isClosed() && halted == null && entries.wrongAt() == 0
+                            && !(open.isLacking() && hasNewerSnapshot())) {
                         open.read(WAIT_NANOS, this);
+                    }
+                    Failure why = halted;
+                    if (why != null) {
+                        throw why;
                     }
                 } catch (Failure.LogGone e) {
                     // The copy is too far behind, but a newer snapshot may have what is gone.
@@ -155,10 +167,11 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
         }
     }
 
+    /** A snapshot at the very instance of the check may be this copy's own, stored before a late report showed it wrong. */
     private void awaitSnapshotOfOthers(long sinceNanos) throws InterruptedException {
         while (entries.wrongAt() != 0 && System.nanoTime() - sinceNanos < SNAPSHOT_NANOS) {
             SnapshotStore.Newest newest = snapshots.askNewest();
-            if (newest == null || newest.instance() >= entries.wrongAt()) {
+            if (newest == null || newest.instance() > entries.wrongAt()) {
                 return;
             }
             TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -37,6 +38,7 @@ final class CopyWatch {
     private final Thread thread;
 
     private Runnable onDiffering = () -> {};
+    private Consumer<Failure> onUnfit = why -> {};
     private CompletableFuture<?> question = CompletableFuture.completedFuture(0);
     private CompletableFuture<?> definition = question;
     private CompletableFuture<?> tick = question;
@@ -61,9 +63,13 @@ final class CopyWatch {
         this.thread = Thread.ofPlatform().name("synod-" + parts.name() + "-watch").daemon().unstarted(this::run);
     }
 
-    /** @param reload has the copy load the state of the others */
-    void start(Runnable reload) {
+    /**
+     * @param reload has the copy load the state of the others
+     * @param halt stops the copy for good
+     */
+    void start(Runnable reload, Consumer<Failure> halt) {
         onDiffering = reload;
+        onUnfit = halt;
         thread.start();
     }
 
@@ -117,7 +123,10 @@ final class CopyWatch {
 
     private void act(long now) {
         if (machine.generation() < 0) {
-            if (definition.isDone() && now - definedNanos >= AGAIN_NANOS) {
+            String why = machine.whyNotFirst();
+            if (why != null) {
+                onUnfit.accept(new Failure(why));
+            } else if (definition.isDone() && now - definedNanos >= AGAIN_NANOS) {
                 definedNanos = now;
                 definition = notices.submit(new Notice.Define(machine.copy().schema()));
             }
@@ -125,6 +134,8 @@ final class CopyWatch {
         }
         switch (rollout.next(machine.isAhead(), now)) {
             case PROPOSE -> notices.send(new Notice.Proposal(machine.copy().schema()));
+            case CATCH_UP -> rollout.onCatchingUp(notices.submit(new Notice.Proposal(machine.copy().schema()))
+                    .thenCompose(parts.progress()::reached).thenRun(this::wake));
             case ACTIVATE ->
                     Thread.ofPlatform().name("synod-" + parts.name() + "-migration").daemon().start(this::activate);
             case NONE -> {}
@@ -141,7 +152,9 @@ final class CopyWatch {
         int generation = machine.generation();
         try {
             parts.write(machine::tryActivation);
-            notices.send(new Notice.Activation(generation, machine.copy().schema()));
+            if (rollout.onTried(System.nanoTime())) {
+                notices.send(new Notice.Activation(generation, machine.copy().schema(), machine.copy().hasMigration()));
+            }
         } catch (RuntimeException e) {
             parts.status().warn(CopyStatus.Concern.ACTIVATION, "cannot activate its version: " + e.getMessage());
             rollout.refuse(new Failure.NotActive("the version is not activated: " + e.getMessage()), System.nanoTime());
@@ -165,14 +178,16 @@ final class CopyWatch {
 
     private void watchEntry(long now) {
         long running = entries.step();
-        if (running != step || running % 2 == 0) {
+        if (running != step || CopyEntries.Phase.of(running) == CopyEntries.Phase.IDLE) {
             step = running;
             stepNanos = now;
             parts.status().clear(CopyStatus.Concern.STUCK);
         } else if (now - stepNanos > STUCK_DEADLINES * deadlineNanos) {
-            String text = "has been at the command at " + entries.position() + " for more than "
-                    + Duration.ofNanos(STUCK_DEADLINES * deadlineNanos).toSeconds()
-                    + " s, and answers no call. " + entries.howToSkip();
+            String span = " for more than " + Duration.ofNanos(STUCK_DEADLINES * deadlineNanos).toSeconds()
+                    + " s, and answers no call";
+            String text = CopyEntries.Phase.of(running) == CopyEntries.Phase.WAITING
+                    ? "has waited for a query or for the trial of a migration" + span
+                    : "has been at the command at " + entries.position() + span + ". " + entries.howToSkip();
             parts.status().warn(CopyStatus.Concern.STUCK, text);
             String why = String.valueOf(parts.status().whyUnavailable());
             parts.progress().failWaiting(new Failure(why));
@@ -201,9 +216,14 @@ final class CopyWatch {
         if (now - advancedNanos > patienceNanos) {
             parts.gate().failBefore(now - patienceNanos, () -> new Failure.Refused(RefusalReason.NOT_SENT,
                     Objects.requireNonNullElse(parts.status().whyUnavailable(), "this copy of '" + parts.name()
-                            + "' has not loaded its state until the deadline, because nobody answered")
+                            + "' has not loaded its state until the deadline, because " + whyLate(now))
                             + "; the call has not run"));
         }
+    }
+
+    private String whyLate(long now) {
+        boolean hangs = CopyEntries.Phase.of(step) == CopyEntries.Phase.RUNNING && now - stepNanos > deadlineNanos / 2;
+        return hangs ? "the command at " + entries.position() + " has not returned" : "nobody answered";
     }
 
     void close() {

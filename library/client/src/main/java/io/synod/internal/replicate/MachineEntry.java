@@ -57,9 +57,10 @@ final class MachineEntry {
             case Notice.Define(Schema schema) -> schema.write(begin(DEFINE, out));
             case Notice.Proposal(Schema schema) -> schema.write(begin(PROPOSAL, out));
             case Notice.Objection(long proposer) -> begin(OBJECTION, out).writeLong(proposer);
-            case Notice.Activation(int generation, Schema schema) -> {
+            case Notice.Activation(int generation, Schema schema, boolean migrates) -> {
                 begin(ACTIVATION, out).writeNumber(generation);
                 schema.write(out);
+                out.writeByte(migrates ? 1 : 0);
             }
             case Notice.Tick unused -> begin(TICK, out);
             case Notice.Deletion unused -> begin(DELETION, out);
@@ -107,7 +108,8 @@ final class MachineEntry {
             case DEFINE -> new Notice.Define(Schema.read(in));
             case PROPOSAL -> new Notice.Proposal(Schema.read(in));
             case OBJECTION -> new Notice.Objection(in.readLong());
-            case ACTIVATION -> new Notice.Activation((int) in.readNumber(), Schema.read(in));
+            case ACTIVATION ->
+                    new Notice.Activation((int) in.readNumber(), Schema.read(in), !in.isAtEnd() && in.readByte() != 0);
             case TICK -> new Notice.Tick();
             case DELETION -> new Notice.Deletion();
             case CHECK -> {

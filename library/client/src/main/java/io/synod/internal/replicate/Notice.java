@@ -14,8 +14,12 @@ public sealed interface Notice {
     /** Answers a copy's proposal: the sender could not run that version. */
     record Objection(long proposer) implements Notice {}
 
-    /** Activates a version, unless another was activated since a generation. */
-    record Activation(int generation, Schema schema) implements Notice {}
+    /**
+     * Activates a version, unless another was activated since a generation.
+     *
+     * @param migrates whether the sender's code has a migration
+     */
+    record Activation(int generation, Schema schema, boolean migrates) implements Notice {}
 
     /** Moves the object's time on, so that its timers run. */
     record Tick() implements Notice {}

@@ -291,10 +291,26 @@ public final class ObjectCopy<T> {
         }
         try {
             return new CallResult(operation.copyResult(result.value()), null);
-        } catch (IllegalArgumentException e) {
-            return new CallResult(null, new IllegalArgumentException(
-                    operation.method().getName() + " has run, but its result cannot be copied: " + e.getMessage(), e));
+        } catch (RuntimeException e) {
+            return new CallResult(null,
+                    new IllegalArgumentException(operation.method().getName()
+                            + " has run, but its result cannot be copied: "
+                            + (e instanceof IllegalArgumentException ? e.getMessage() : e), e));
         }
+    }
+
+    boolean hasMigration() {
+        return declared.migration() != null;
+    }
+
+    /** Returns what a version stores, and this process's code does not. */
+    List<String> lackedStateOf(Schema schema) {
+        Evolution evolution = new Evolution();
+        StoredType fields = schema.fields();
+        if (state != null && fields != null) {
+            var unused = state.bind(fields, evolution);
+        }
+        return evolution.removals();
     }
 
     /** @throws IllegalStateException if the migration fails */

@@ -4,6 +4,7 @@ import io.synod.internal.Failure;
 import io.synod.internal.state.Fingerprint;
 import io.synod.internal.state.StateReader;
 import io.synod.internal.state.StateWriter;
+import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,10 @@ public final class ObjectMachine<T> {
 
     private @Nullable BoundVersion previous;
     private boolean isDeleted;
+
+    /** Is true if a library without versions has made the state. That matters only until the first version is defined. */
+    private volatile boolean hasFormerState;
+
     private long outcomes;
     private long throwCount;
     private volatile int bytes;
@@ -172,6 +177,9 @@ public final class ObjectMachine<T> {
             name = in.readText();
         }
         Active now = active;
+        if (now == null) {
+            hasFormerState = true;
+        }
         if (now == null || generation == now.generation) {
             return run(copy.read(version(), name, in), isAwaited, false);
         }
@@ -239,6 +247,38 @@ public final class ObjectMachine<T> {
             return Objects.hash(failure.getClass().getSimpleName(), failure.getMessage());
         }
         return version().commands().getOrDefault(call.operation().name(), call.operation()).exactHashOf(result.value());
+    }
+
+    /** Returns why this process's version must not become the first one of the present state; null if it may. */
+    public @Nullable String whyNotFirst() {
+        int number = copy.schema().number();
+        return !hasFormerState || number == 1 ? null
+                : "the object's state is of a library without versions, and counts as version 1. Version " + number
+                        + " would take it over without a migration: run the unchanged class with this library first";
+    }
+
+    /**
+     * Refuses an activation with a migration that this process's code cannot run as the other copies have.
+     *
+     * @throws IllegalArgumentException if the code has no migration, or lacks state that the migration may read
+     */
+    void requireMigration(int generation, Schema schema) {
+        Active before = active;
+        int from = activeNumber();
+        if (before == null || before.generation != generation || from >= schema.number()
+                || copy.schema().number() < schema.number()) {
+            return;
+        }
+        // What the activated version has dropped itself is nothing that its migration could read.
+        List<String> lacked =
+                copy.lackedStateOf(before.version.schema()).isEmpty() ? List.of() : copy.lackedStateOf(schema);
+        if (!copy.hasMigration() || !lacked.isEmpty()) {
+            throw new IllegalArgumentException("this process cannot run the migration from version " + from + " to "
+                    + schema.number() + ", because it lacks "
+                    + (lacked.isEmpty() ? "a Migration" : String.join(", ", lacked))
+                    + ". Have a process of version " + schema.number()
+                    + " store a snapshot first. If learners have no disk, keep the migration and what it reads");
+        }
     }
 
     /**
@@ -397,6 +437,7 @@ public final class ObjectMachine<T> {
     /** Takes over a state that describes no version: one of formats 1 and 2, or what an object that writes its own snapshots wrote. */
     public void restoreFormer(byte[] snapshot, @Nullable Random order) {
         forget();
+        hasFormerState = true;
         bytes = snapshot.length;
         queries.execute(() -> copy.restoreFormer(snapshot, order));
     }
@@ -417,6 +458,7 @@ public final class ObjectMachine<T> {
         active = null;
         previous = null;
         isDeleted = false;
+        hasFormerState = false;
         time.clear();
     }
 

@@ -197,7 +197,7 @@ public final class Operation {
     long hashOf(@Nullable Object value) {
         try {
             return compared == null ? 0 : Fingerprint.ofResult(compared, value);
-        } catch (IllegalArgumentException e) {
+        } catch (RuntimeException e) {
             // The caller is told when the result is copied.
             return 0;
         }

@@ -77,14 +77,14 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         this.notices = new Notices(name, parts.caller(), appender);
         SnapshotStore snapshots = new SnapshotStore(learners, name);
         this.schedule = new SnapshotSchedule(name, snapshots, parts.status(), System::nanoTime);
-        this.entries = new CopyEntries(parts, copy, schedule, notices);
+        this.entries = new CopyEntries(parts, copy, schedule, notices, deadlineNanos);
         this.loop = new CopyLoop(parts, entries, learners, local, snapshots, schedule);
         this.watch = new CopyWatch(parts, entries, notices, local.readPoints()::ask, deadlineNanos);
         this.turns = new CallBatcher<>(
                 new ReadBarrier(local.readPoints()::ask, parts.progress(), ReadBarrier.PATIENCE)::pass,
                 this::submitTurn);
         entries.wakeBy(watch::wake);
-        watch.start(loop::reload);
+        watch.start(loop::reload, loop::halt);
         loop.start();
     }
 

@@ -4,11 +4,13 @@ import io.synod.internal.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Decides when a copy whose code is ahead of the active version activates its own. It proposes that version in the log, and activates
- * it if no copy objects in time. The wait is only a courtesy: a copy that objects too late stops at the activation. Thread-safe.
+ * it if no copy objects in time. A timely objection may stand behind a backlog, so after the wait the copy proposes once more, and reads
+ * the log up to that second proposal. The wait is only a courtesy: a copy that objects too late stops at the activation. Thread-safe.
  */
 final class Rollout {
 
@@ -23,16 +25,17 @@ final class Rollout {
 
     /** What the copy is to do now. */
     enum Step {
-        NONE, PROPOSE, ACTIVATE
+        NONE, PROPOSE, CATCH_UP, ACTIVATE
     }
 
     private enum State {
-        IDLE, PROPOSED, AWAITING_OBJECTIONS, ACTIVATING
+        IDLE, PROPOSED, AWAITING_OBJECTIONS, CATCHING_UP, TRYING, ACTIVATING
     }
 
     private final boolean isAutomatic;
     private final List<CompletableFuture<Void>> requests = new ArrayList<>();
     private State state = State.IDLE;
+    private CompletableFuture<?> caughtUp = new CompletableFuture<>();
     private long dueNanos;
     private long retryNanos = RETRY_NANOS_MIN;
     private boolean wasRefused;
@@ -64,7 +67,11 @@ final class Rollout {
             enter(State.PROPOSED, nowNanos + LOST_NANOS);
             return Step.PROPOSE;
         } else if (state == State.AWAITING_OBJECTIONS && isDue) {
-            enter(State.ACTIVATING, nowNanos + LOST_NANOS);
+            enter(State.CATCHING_UP, nowNanos + LOST_NANOS);
+            caughtUp = new CompletableFuture<>();
+            return Step.CATCH_UP;
+        } else if (state == State.CATCHING_UP && caughtUp.state() == Future.State.SUCCESS) {
+            enter(State.TRYING, nowNanos + LOST_NANOS);
             return Step.ACTIVATE;
         } else if (state != State.IDLE && isDue) {
             refuse(new Failure.OutcomeUnknown("the cluster has not answered; the version may still be activated"),
@@ -85,9 +92,23 @@ final class Rollout {
         }
     }
 
+    /** Answers {@link Step#CATCH_UP} with a future that is completed once the copy has applied its second proposal. */
+    synchronized void onCatchingUp(CompletableFuture<?> applied) {
+        caughtUp = applied;
+    }
+
+    /** Says that the trial of {@link Step#ACTIVATE} has passed, and returns whether the activation is to be submitted. */
+    synchronized boolean onTried(long nowNanos) {
+        if (state != State.TRYING) {
+            return false;
+        }
+        enter(State.ACTIVATING, nowNanos + LOST_NANOS);
+        return true;
+    }
+
     /** Says that a copy objects to this copy's proposal. */
     synchronized void onObjection(long nowNanos) {
-        if (state == State.AWAITING_OBJECTIONS) {
+        if (state == State.AWAITING_OBJECTIONS || state == State.CATCHING_UP || state == State.TRYING) {
             refuse(new Failure.NotActive(
                     "a process with an older version still runs a copy; the version is not activated"), nowNanos);
         }

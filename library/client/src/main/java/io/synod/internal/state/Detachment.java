@@ -86,8 +86,8 @@ public final class Detachment {
             if (field.getType().isInstance(copy)) {
                 field.set(thrown, copy);
             }
-        } catch (IllegalArgumentException | IllegalAccessException ignored) {
-            // What cannot be stored is no part of the state either.
+        } catch (RuntimeException | IllegalAccessException ignored) {
+            // What cannot be stored, or not even read, is no part of the state either.
         }
     }
 

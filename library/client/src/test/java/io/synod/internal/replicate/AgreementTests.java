@@ -16,7 +16,7 @@ class AgreementTests {
     /** Returns whether this copy, with a digest of 1 after so many exceptions, is found wrong beside others. */
     private boolean isWrong(long throwCount, Notice.Report... others) {
         LongStream.range(0, others.length).forEach(other -> agreement.heardOf(10 + other));
-        var _ = agreement.begin(new Notice.Report(7, 1L, throwCount), 0);
+        var _ = agreement.begin(new Notice.Report(7, 1L, throwCount));
         for (int other = 0; other < others.length; other++) {
             assertThat(agreement.judge(0)).as("before all have reported").isZero();
             agreement.onReport(10 + other, others[other]);
@@ -44,8 +44,9 @@ class AgreementTests {
         agreement.heardOf(10);
         assertThat(agreement.threw(6, "here")).isTrue();
         CompletableFuture<Void> answer = agreement.hold();
-        var _ = agreement.begin(new Notice.Report(7, 1L, 1), 0);
+        var _ = agreement.begin(new Notice.Report(7, 1L, 1));
 
+        agreement.reported(7, 0);
         agreement.judge(LATE - 1);
         assertThat(answer).isNotDone();
         agreement.judge(LATE);
@@ -58,12 +59,26 @@ class AgreementTests {
 
     @Test
     void aLateReportStillCounts() {
-        var _ = agreement.begin(new Notice.Report(7, 1L, 1), 0);
+        var _ = agreement.begin(new Notice.Report(7, 1L, 1));
         assertThat(agreement.judge(0)).isZero();
 
         agreement.onReport(10, new Notice.Report(7, 2L, 0));
 
         assertThat(agreement.hold()).isNotNull();
         assertThat(agreement.judge(LATE)).isEqualTo(7);
+    }
+
+    @Test
+    void theOthersAreNotLateWhileTheOwnReportStandsBehindABacklog() {
+        agreement.heardOf(10);
+        CompletableFuture<Void> agreed = agreement.begin(new Notice.Report(7, 1L, 1));
+
+        agreement.judge(10 * LATE);
+        agreement.reported(7, 10 * LATE);
+        agreement.judge(11 * LATE - 1);
+        assertThat(agreed).isNotDone();
+
+        agreement.onReport(10, new Notice.Report(7, 2L, 0));
+        assertThat(agreement.judge(11 * LATE - 1)).isEqualTo(7);
     }
 }
