@@ -54,14 +54,16 @@ class AppendsInTheLogTests {
     private static LogState begun(boolean hasStreams) {
         LogState begun = LogState.empty();
         EntryWriter first = new EntryWriter(64).genesis(new LogEntry.Genesis(new SessionLimits(4, 2, 1_000, 2)));
-        for (Bytes batch : List.of((hasStreams ? first.levelMark() : first).take(), Batches.batch().open(1, 2).bytes())) {
+        for (Bytes batch : List.of((hasStreams ? first.levelMark() : first).take(),
+                Batches.batch().open(1, 2).bytes())) {
             begun.apply(begun.position() + 1, batch.checksum(), batch);
         }
         return begun;
     }
 
     /** Returns an append with a value for each of some streams, which is that stream's name. */
-    private static AtomicAppend append(boolean hasKey, List<Move> moves, List<Condition> conditions, String... streams) {
+    private static AtomicAppend append(boolean hasKey, List<Move> moves, List<Condition> conditions,
+            String... streams) {
         return AtomicAppend.of(hasKey, Stream.of(streams)
                 .map(stream -> new AtomicAppend.Value(new Labels(List.of(stream), Map.of()), Bytes.ofUtf8(stream)))
                 .toList(), moves, conditions);
@@ -80,7 +82,8 @@ class AppendsInTheLogTests {
     }
 
     private List<String> decide(long number, Bytes value) {
-        return apply(new EntryWriter(64).keyedValue(SESSION, number, Bytes.ofUtf8("k"), value).timestamp(MILLIS).take());
+        return apply(
+                new EntryWriter(64).keyedValue(SESSION, number, Bytes.ofUtf8("k"), value).timestamp(MILLIS).take());
     }
 
     private List<String> decideWithoutKey(long number, Bytes value) {
@@ -229,7 +232,8 @@ class AppendsInTheLogTests {
             state = begun(true);
             for (int number = 1; number <= 6; number += 2) {
                 decide(number, Garbling.of(append.toBytes(), random));
-                decideWithoutKey(number + 1, Garbling.of(random.nextBoolean() ? append.value(0) : append.toBytes(), random));
+                decideWithoutKey(number + 1,
+                        Garbling.of(random.nextBoolean() ? append.value(0) : append.toBytes(), random));
             }
             LogState restored = LogState.of(snapshot());
             assertThat(restored.snapshot(LearnerHarness.LOG)).isEqualTo(snapshot());

@@ -102,7 +102,8 @@ class LabelsTests {
     void headersAreTextOf4096BytesAtMost() {
         Labels most = new Labels(List.of(), Map.of("k", "t".repeat(4_095)));
         assertThat(attached(most).labels()).isEqualTo(most);
-        isRefused(new Labels(List.of(), Map.of("k", "t".repeat(4_096))), "4097 bytes of headers; must have at most 4096");
+        isRefused(new Labels(List.of(), Map.of("k", "t".repeat(4_096))),
+                "4097 bytes of headers; must have at most 4096");
         isRefused(new Labels(List.of(), Map.of("k", String.valueOf(Character.MIN_SURROGATE))), "no Unicode text");
     }
 

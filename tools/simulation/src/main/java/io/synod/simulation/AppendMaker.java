@@ -49,7 +49,8 @@ final class AppendMaker {
     /** Returns a new append, one submitted lately with the same or newer conditions, or another append under its key. */
     Attempt next() {
         List<Attempt> all = log.appends().all();
-        Attempt before = all.isEmpty() ? null : all.get(random.between(Math.max(0, all.size() - RETRIED), all.size() - 1));
+        Attempt before =
+                all.isEmpty() ? null : all.get(random.between(Math.max(0, all.size() - RETRIED), all.size() - 1));
         if (before == null || !before.append().hasKey() || random.chance(0.4)) {
             return log.appends().submit(Bytes.ofUtf8("append-" + all.size()), newAppend(random.chance(0.6)));
         }

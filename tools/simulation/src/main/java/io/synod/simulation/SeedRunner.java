@@ -84,7 +84,8 @@ public final class SeedRunner {
         try {
             return Simulation.run(options, roles, null, false);
         } catch (OutOfMemoryError e) {
-            return new Result(options, RunFailure.crash("the simulation", e), true, 0, 0, 0, 0, 0, Map.of(), new FaultCounters(),
+            return new Result(options, RunFailure.crash("the simulation", e), true, 0, 0, 0, 0, 0, Map.of(),
+                    new FaultCounters(),
                     0);
         }
     }

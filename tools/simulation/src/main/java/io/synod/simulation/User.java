@@ -158,7 +158,8 @@ final class User {
         int lane = random.between(0, lanes - 1);
         List<Submission> submissions = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            submissions.add(submitted.submit(index, lengths.getAsInt(), appendMaker.streamsOfAValue(), events.nowNanos()));
+            submissions
+                    .add(submitted.submit(index, lengths.getAsInt(), appendMaker.streamsOfAValue(), events.nowNanos()));
         }
         // A task is dropped when its host goes down, so the client is still the same.
         host.execute((nowNanos, effects) -> submit(target, lane, submissions, nowNanos));
@@ -176,7 +177,8 @@ final class User {
                 newest.isEmpty() || random.chance(0.4) ? null : random.pick(newest.toArray(Submission[]::new));
         Submission submission;
         if (before == null) {
-            submission = submitted.submitUnderNewKey(index, valueBytes(), appendMaker.streamsOfAValue(), events.nowNanos());
+            submission =
+                    submitted.submitUnderNewKey(index, valueBytes(), appendMaker.streamsOfAValue(), events.nowNanos());
         } else if (random.chance(0.8)) {
             submission = submitted.submitAgain(before, index, events.nowNanos());
         } else {

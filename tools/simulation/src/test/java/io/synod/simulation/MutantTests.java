@@ -76,8 +76,10 @@ class MutantTests {
                 mutant("forgets the floor of a snapshot", Mix.STREAMS, 50, LearnerMutants.forgetsTheFloorOfASnapshot()),
                 mutant("passes a forgotten stream", Mix.STREAMS, 50, LearnerMutants.passesAForgottenStream()),
                 mutant("cuts an append at the window", Mix.STREAMS, 50, LearnerMutants.cutsAnAppendAtTheWindow()),
-                mutant("looks at conditions before the key", Mix.STREAMS, 50, LearnerMutants.looksAtConditionsBeforeTheKey()),
-                mutant("moves the consumer of a refused append", Mix.STREAMS, 50, LearnerMutants.movesTheConsumerOfARefusedAppend()),
+                mutant("looks at conditions before the key", Mix.STREAMS, 50,
+                        LearnerMutants.looksAtConditionsBeforeTheKey()),
+                mutant("moves the consumer of a refused append", Mix.STREAMS, 50,
+                        LearnerMutants.movesTheConsumerOfARefusedAppend()),
                 mutant("takes the turn of a key for its place", Mix.SESSIONS, 50,
                         ClientMutants.takesTheTurnOfAKeyForItsPlace()),
                 mutant("calls the unknown refused", Mix.DUELS, 50, ClientMutants.callsTheUnknownRefused()));

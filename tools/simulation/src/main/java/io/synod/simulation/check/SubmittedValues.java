@@ -180,7 +180,8 @@ public final class SubmittedValues {
 
     /** The same under the key of another value. */
     public Submission submitUnderKeyOf(Submission other, int user, int bytes, long nowNanos) {
-        return addKeyed(new Submission(submissions.size(), user, newValue(user, bytes, List.of()), other.key, nowNanos));
+        return addKeyed(
+                new Submission(submissions.size(), user, newValue(user, bytes, List.of()), other.key, nowNanos));
     }
 
     /** Notes that a user submits a value again under its key. */
