@@ -21,7 +21,9 @@ export const streamQuery = (stream) => (stream ? `&stream=${encodeURIComponent(s
  */
 export async function readPage(from, backwards, stream, isWanted) {
   const values = [];
-  let next = from;
+  // What is delivered during a long search must not fall between this page and the next newer one.
+  const start = from === 'latest' ? (await (await call('/api/values?from=latest')).json()).next ?? from : from;
+  let next = start;
   for (;;) {
     const answer = await call(`/api/values?limit=${PAGE - values.length}&order=${backwards ? 'newest' : 'oldest'}`
       + `&from=${encodeURIComponent(next)}${streamQuery(stream)}`);
@@ -37,7 +39,7 @@ export async function readPage(from, backwards, stream, isWanted) {
       return {
         values,
         older: backwards ? next : oldest ? `${oldest.instance}:${oldest.index}` : next,
-        newer: !backwards ? next : newest ? `${newest.instance}:${newest.index + 1}` : from === 'latest' ? `${page.lastInstance + 1}:0` : from,
+        newer: !backwards ? next : newest ? `${newest.instance}:${newest.index + 1}` : start,
         atBeginning: backwards ? ended : from === 'earliest',
         atEnd: backwards ? from === 'latest' : ended,
         dropped: page.firstInstance > 1,

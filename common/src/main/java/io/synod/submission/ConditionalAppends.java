@@ -1,5 +1,9 @@
 package io.synod.submission;
 
+import java.util.concurrent.Semaphore;
+
+import java.util.concurrent.TimeUnit;
+
 import io.synod.client.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
@@ -26,7 +30,15 @@ public final class ConditionalAppends {
     /** No idempotency key is one byte outside of printable ASCII. */
     private static final byte NO_KEY = 2;
 
-    /** Submits a value with a key, and tells its outcome once. */
+    /** No log is restored in so short a time. */
+private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+private static final int EXPLAINING_BYTES_MAX = 64 << 20;
+
+/** What a thread and a call to a learner take. */
+private static final int EXPLAINING_OVERHEAD_BYTES = 16 << 10;
+
+/** Submits a value with a key, and tells its outcome once. */
     @FunctionalInterface
     public interface Submitter {
         void submit(Bytes value, Bytes key, Consumer<ValueOutcome> outcome) throws InterruptedException;
@@ -40,6 +52,9 @@ public final class ConditionalAppends {
 
     /** The log that is known to have streams; unknown if the submitter had none yet, null until learners have said so. */
     private volatile @Nullable LogId supported;
+
+private final Semaphore explaining = new Semaphore(EXPLAINING_BYTES_MAX);
+private volatile long decidedNanos = System.nanoTime() - FRESH_NANOS;
 
     /**
      * @param presentLog gives the log that the submitter writes to
@@ -103,24 +118,32 @@ public final class ConditionalAppends {
             throws InterruptedException {
         try {
             requireStreams();
-            if (log.isKnown() && !log.equals(presentLog.get())) {
-                var unused = check(log, append);
+            if (log.isKnown() && !isPresent(log)) {
+var unused = check(log, append);
             }
         } catch (StreamCalls.ImpossibleException e) {
             outcome.accept(e.outcome());
             return;
         }
-        attempt(append, key, System.nanoTime() + deadlineNanos, outcome);
-    }
+        attempt(append, key, log, System.nanoTime() + deadlineNanos, outcome);
+}
 
-    private void attempt(AtomicAppend append, @Nullable Bytes key, long endNanos, Consumer<AppendOutcome> outcome)
+/** A client that was idle may not have heard that the log was restored, so what it knows counts only while values are decided. */
+private boolean isPresent(LogId log) {
+return log.equals(presentLog.get()) && System.nanoTime() - decidedNanos < FRESH_NANOS;
+}
+
+    private void attempt(AtomicAppend append, @Nullable Bytes key, LogId log, long endNanos, Consumer<AppendOutcome> outcome)
             throws InterruptedException {
         Bytes named = key != null ? key : Bytes
                 .wrap(ByteBuffer.allocate(1 + Long.BYTES).put(NO_KEY).putLong(numbers.incrementAndGet()).array());
         submitter.submit(append.toBytes(), named, result -> {
             if (isConflict(result)) {
-                Thread.ofVirtual().name("synod-conflict").start(() -> explain(append, key, endNanos, outcome));
-            } else {
+                explainSoon(append, key, log, endNanos, outcome);
+} else {
+if (result instanceof ValueOutcome.Decided) {
+decidedNanos = System.nanoTime();
+}
                 outcome.accept(new AppendOutcome.Submitted(result));
             }
         });
@@ -130,13 +153,29 @@ public final class ConditionalAppends {
         return result instanceof ValueOutcome.Refused refused && refused.reason() == RefusalReason.CONFLICT;
     }
 
-    private void explain(AtomicAppend append, @Nullable Bytes key, long endNanos, Consumer<AppendOutcome> outcome) {
+    /** The submitter has given the append's room back by now, so the appends that wait for an explanation have a bound of their own. */
+private void explainSoon(AtomicAppend append, @Nullable Bytes key, LogId log, long endNanos, Consumer<AppendOutcome> outcome) {
+int bytes = append.values().stream().mapToInt(Bytes::length).sum() + EXPLAINING_OVERHEAD_BYTES;
+if (!explaining.tryAcquire(bytes)) {
+outcome.accept(new AppendOutcome.Impossible(AppendOutcome.Obstacle.UNAVAILABLE, "the append was refused, and too many others wait for a learner to say why"));
+return;
+}
+Thread.ofVirtual().name("synod-conflict").start(() -> {
+try {
+explain(append, key, log, endNanos, outcome);
+} finally {
+explaining.release(bytes);
+}
+});
+}
+
+private void explain(AtomicAppend append, @Nullable Bytes key, LogId log, long endNanos, Consumer<AppendOutcome> outcome) {
         try {
-            AppendFindings findings = check(LogId.UNKNOWN, append);
+            AppendFindings findings = check(log, append);
             List<AppendOutcome.Conflict> conflicts = conflictsOf(append, findings);
             AppendOutcome conflicting = new AppendOutcome.Conflicting(findings.log(), conflicts);
             if (conflicts.isEmpty()) {
-                attempt(renewed(append, findings, endNanos), key, endNanos, outcome);
+                attempt(renewed(append, findings, endNanos), key, findings.log(), endNanos, outcome);
             } else if (key == null) {
                 outcome.accept(conflicting);
             } else {

@@ -58,7 +58,7 @@ public final class LogStream<T> {
             throw new IllegalArgumentException("count is " + count + "; must be 1 or more");
         }
         Entries entries = new Entries();
-        var unused = ask(() -> pages.readBackwards(count, entries));
+        var unused = ask(() -> pages.readBackwards(() -> count - entries.all().size(), entries));
         return entries.all().stream().map(this::decoded).toList();
     }
 

@@ -11,6 +11,9 @@ private static final long MOVE_NANOS = TimeUnit.SECONDS.toNanos(1);
 /** Each move is an instance itself, so a consumer that has printed nothing moves only past this many. */
 private static final long IDLE_INSTANCES = 64;
 
+/** After this time it moves anyway, so that retention by age does not pass it on a quiet log. */
+private static final long IDLE_NANOS = TimeUnit.HOURS.toNanos(1);
+
 private final StreamClient client;
 private final String name;
 private Place stored;
@@ -33,7 +36,8 @@ return stored.isNowhere() ? ifNew : stored.toString();
 public void reached(Place next, boolean printed) throws InterruptedException {
 reached = next;
 hasPrinted |= printed;
-if (System.nanoTime() - movedNanos > MOVE_NANOS && (hasPrinted || stored.isNowhere() || next.instance() - stored.instance() > IDLE_INSTANCES)) {
+boolean isWorthIt = hasPrinted || stored.isNowhere() || next.instance() - stored.instance() > IDLE_INSTANCES;
+if (System.nanoTime() - movedNanos > (isWorthIt ? MOVE_NANOS : IDLE_NANOS)) {
 store();
 }
 }

@@ -62,8 +62,10 @@ private final LearnerFeed source;
     private long millis;
 private Labels labels = Labels.NONE;
 
-/** The limit does not split an append, so this says whether the last value that was printed has a successor in one. */
-private boolean isInAppend;
+/** The values of an append share a session and a number. These are those of the last value that was printed, since the limit splits no append. */
+private @Nullable SessionId printedSession;
+
+private long printedNumber;
 
 /** Follows the last value that was printed; null if none was since the progress was told. */
 private @Nullable Place printed;
@@ -108,7 +110,7 @@ private boolean atEnd;
     /** Prints the newest values, the newest first. */
 void runBackwards(LogPages pages) throws IOException, InterruptedException {
 try {
-if (left > 0 && !pages.readBackwards((int) Math.min(left, Integer.MAX_VALUE), this).isComplete()) {
+if (left > 0 && !pages.readBackwards(() -> left, this).isComplete()) {
 tellIncomplete();
 }
 lines.flush();
@@ -136,7 +138,7 @@ tell("has dropped the beginning of the log, so earlier values may be missing");
 
 private void print(Progress progress) throws IOException, InterruptedException {
         try {
-            while (isInAppend || left > 0 && (options.follow || !atEnd)) {
+            while (left > 0 && (options.follow || !atEnd)) {
                 if (source.feed().read(WAIT_NANOS, this)) {
                     answered = true;
                     breaks = 0;
@@ -175,21 +177,23 @@ millis = ofInstance;
 @Override
 public void labeled(long instance, int index, LabeledValue value) {
 labels = value.labels();
-print(instance, index, value.value(), value.hasMore());
+print(instance, index, value.value());
 labels = Labels.NONE;
 }
 
 @Override
 public void value(long instance, int index, ByteBuffer bytes) {
-print(instance, index, Bytes.read(bytes, bytes.remaining()), false);
+print(instance, index, Bytes.read(bytes, bytes.remaining()));
 }
 
-private void print(long instance, int index, Bytes value, boolean hasMore) {
-if (left == 0 && !isInAppend) {
+private void print(long instance, int index, Bytes value) {
+if (left == 0 && (number != printedNumber || !session.equals(printedSession))) {
+number++;
 return;
 }
 left = Math.max(0, left - 1);
-isInAppend = hasMore;
+printedSession = session;
+printedNumber = number;
 printed = new Place(instance, index + 1);
 told = "";
         try {
@@ -202,8 +206,7 @@ case JSON -> lines.writeJson(instance, index, session, number, value, millis, la
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        // The values of one append share a number.
-number += hasMore ? 0 : 1;
+        number++;
     }
 
     @Override

@@ -40,6 +40,7 @@ try (ProcessCluster cluster = ProcessCluster.up(Files.createDirectory(directory.
 beforeCancelling = aConditionHoldsOnce(cluster);
 aWebSocketTakesLabelsAndAppends(cluster, beforeCancelling);
 whatExceedsALimitIsRefused(cluster);
+cluster.post(CLIENT, "/api/appends", "{\"values\":[{\"value\":\"one\",\"streams\":[\"first\"]},{\"value\":\"two\"}]}").requireStatus(201);
 theCommandsWriteAndRead(cluster.synod(), beforeCancelling);
 aConsumerGoesOnAndIsShown(cluster);
 consumers = cluster.get(LEARNER, "/api/consumers").json().at("/consumers/0/position").asString();
@@ -120,6 +121,9 @@ Synod.Result late = synod.run("submit", "late", "-s", "booking-17", "--if-unchan
 assertThat(late.exit()).isEqualTo(3);
 assertThat(late.err()).contains("nothing was written: the stream 'booking-17' has a value at");
 
+assertThat(synod.run("tail", "-s", "first", "--format", "raw").requireOk().out()).isEqualTo("one\n");
+assertThat(synod.run("tail", "--reverse", "-n", "1", "--format", "raw").requireOk().out()).isEqualTo("two\none\n");
+
 String read = synod.run("tail", "--stream", "booking-18").requireOk().err().replaceFirst("(?s).*read up to (\\S+).*", "$1");
 synod.run("submit", "new", "-s", "booking-18", "-H", "note:a\u001b[2Jb", "--if-unchanged", "booking-18=" + read).requireOk();
 assertThat(synod.run("tail", "-s", "booking-*", "--reverse", "-n", "1", "--format", "long").requireOk().out())
@@ -129,10 +133,10 @@ assertThat(synod.run("tail", "-s", "booking-*", "--reverse", "-n", "1", "--forma
 private static void aConsumerGoesOnAndIsShown(ProcessCluster cluster) {
 Synod synod = cluster.synod();
 assertThat(synod.run("tail", "-s", "booking-*", "--consumer", "billing", "-n", "1", "--format", "raw").requireOk().out()).isEqualTo("booked\n");
-assertThat(synod.run("consumers").requireOk().out()).containsPattern("billing +\\d+:1 +4 +0%");
-assertThat(synod.run("status").out()).contains("Values before consumers: 'billing' 4");
+assertThat(synod.run("consumers").requireOk().out()).containsPattern("billing +\\d+:1 +6 +0%");
+assertThat(synod.run("status").out()).contains("Values before consumers: 'billing' 6");
 Await.until("the lag is a metric", SOON, () -> cluster.get(LEARNER, "/actuator/prometheus").text().lines()
-.anyMatch(line -> line.matches("paxos_consumer_behind_values\\{.*consumer=\"billing\".* 4.0")));
+.anyMatch(line -> line.matches("paxos_consumer_behind_values\\{.*consumer=\"billing\".* 6.0")));
 assertThat(synod.run("tail", "-s", "booking-*", "--consumer", "billing", "--format", "raw").requireOk().out()).isEqualTo("cancelled\nnew\n");
 assertThat(synod.run("consumers", "set", "billing", "earliest").requireOk().out()).contains("reads on at");
 }

@@ -1,5 +1,7 @@
 package io.synod.internal.read;
 
+import java.util.function.LongSupplier;
+
 import io.synod.internal.Failure;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
@@ -41,12 +43,13 @@ public final class LogPages {
      * @throws Failure if no learner gives that
      */
     public End read(LogId log, String from, LogFeed.Consumer consumer) throws InterruptedException {
-        Page page = page(log, Map.of("from", from));
+        int learner = learners.any();
+Page page = page(learner, log, Map.of("from", from));
         boolean isComplete = !from.equals("earliest") || page.first <= 1;
         long present = page.last;
         give(page, consumer);
         while (page.next.instance() <= present) {
-            page = page(page.log, Map.of("from", page.next.toString()));
+            page = page(learner, page.log, Map.of("from", page.next.toString()));
             give(page, consumer);
         }
         return new End(page.log, page.next, isComplete);
@@ -55,16 +58,17 @@ public final class LogPages {
     /**
      * Reads the newest values, the newest first.
      *
+* @param wanted tells how many more values the consumer wants; it may pass over some
      * @throws Failure if no learner answers
      */
-    public End readBackwards(int count, LogFeed.Consumer consumer) throws InterruptedException {
+    public End readBackwards(LongSupplier wanted, LogFeed.Consumer consumer) throws InterruptedException {
         LogId log = LogId.UNKNOWN;
         String before = "latest";
-        int left = count;
+        int learner = learners.any();
         while (true) {
-            Page page = page(log,
-                    Map.of("from", before, "order", "newest", "limit", Integer.toString(Math.min(left, 10_000))));
-            left -= give(page, consumer);
+            Page page = page(learner, log, Map.of("from", before, "order", "newest", "limit", Long.toString(Math.min(wanted.getAsLong(), 10_000))));
+give(page, consumer);
+long left = wanted.getAsLong();
             if (left <= 0 || !new Place(page.first, 0).isBefore(page.next)) {
                 return new End(page.log, page.next, left <= 0 || page.first <= 1);
             }
@@ -73,10 +77,9 @@ public final class LogPages {
         }
     }
 
-    private static int give(Page page, LogFeed.Consumer consumer) {
+    private static void give(Page page, LogFeed.Consumer consumer) {
         ByteBuffer frame = page.frame;
-        int values = 0;
-        consumer.log(page.log);
+                consumer.log(page.log);
         frame.position(Math.min(frame.limit(), frame.position() + 1 + Long.BYTES));
         while (frame.hasRemaining()) {
             long instance = frame.getLong();
@@ -85,13 +88,12 @@ public final class LogPages {
             consumer.time(frame.getLong());
             for (int end = index + frame.getInt(); index < end; index++) {
                 LogFeed.giveNext(instance, index, frame, consumer);
-                values++;
-            }
+                            }
         }
-        return values;
-    }
+            }
 
-    private Page page(LogId log, Map<String, String> parameters) throws InterruptedException {
+    /** @param first the learner to ask first. One read stays with one, since learners may have retained different parts */
+private Page page(int first, LogId log, Map<String, String> parameters) throws InterruptedException {
         Map<String, String> query = new LinkedHashMap<>(parameters);
         if (log.isKnown()) {
             query.put("log", log.toString());
@@ -100,7 +102,6 @@ public final class LogPages {
             query.put("stream", String.join("\n", streams));
         }
         Failure failure = null;
-        int first = learners.any();
         for (int i = 0; i < learners.all().size(); i++) {
             LearnerCalls learner = learners.get(first + (long) i);
             try {

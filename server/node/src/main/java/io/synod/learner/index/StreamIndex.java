@@ -1,5 +1,7 @@
 package io.synod.learner.index;
 
+import io.synod.learner.storage.RecordDamagedException;
+
 import io.synod.learner.Delivered;
 import io.synod.learner.Run;
 import io.synod.learner.log.DeliveredLog;
@@ -51,7 +53,10 @@ public final class StreamIndex implements AutoCloseable {
     /** A reader of a prefix asks the index only after so many instances without a value for it, and again after as many. */
     private static final int PREFIX_PATIENCE = 64;
 
-    /** What lies between a position and the log's end. */
+    /** Stands for the instances that cannot be read here. They may have values of any stream, so every reader must meet them. No stream has this name. */
+private static final StreamFilter.Pattern DAMAGED = new StreamFilter.Pattern(Bytes.EMPTY, false);
+
+/** What lies between a position and the log's end. */
     public record Distance(long values, long bytes) {}
 
     private final DeliveredLog log;
@@ -149,9 +154,15 @@ public final class StreamIndex implements AutoCloseable {
         long bytes = from.end().bytes();
         for (long last = Math.min(log.last(), instance + STEP_INSTANCES); instance <= last
                 && bytes - from.end().bytes() < STEP_BYTES; instance++) {
-            Delivered delivered = readOrNull(instance);
-            if (delivered == null) {
-                break;
+            Delivered delivered;
+try {
+delivered = readOrNull(instance);
+} catch (RecordDamagedException e) {
+opened.add(DAMAGED.name(), instance);
+continue;
+}
+if (delivered == null) {
+break;
             }
             entries += add(delivered, opened);
             values += delivered.values();
@@ -265,7 +276,7 @@ public final class StreamIndex implements AutoCloseable {
         @Override
         public long firstFrom(long instance) {
             return !asks() ? instance : ask(instance, instance, (opened, indexed) -> {
-                long first = indexed.end().instance();
+                long first = Math.min(indexed.end().instance(), opened.firstFrom(DAMAGED, instance));
                 for (StreamFilter.Pattern pattern : filter.patterns()) {
                     first = Math.min(first, opened.firstFrom(pattern, instance));
                 }
@@ -277,7 +288,7 @@ public final class StreamIndex implements AutoCloseable {
         @Override
         public long lastUpTo(long instance) {
             return !asks() ? instance : ask(instance, instance, (opened, indexed) -> {
-                long last = indexed.first() - 1;
+                long last = Math.max(indexed.first() - 1, opened.lastUpTo(DAMAGED, instance));
                 for (StreamFilter.Pattern pattern : filter.patterns()) {
                     last = Math.max(last, opened.lastUpTo(pattern, instance));
                 }

@@ -82,7 +82,7 @@ public final class Consumers {
         long millis = retained ? LogSearch.millisFrom(log, place.instance()) : 0;
         double used = Math.max((double) instances / retention.instancesMax(),
                 distance == null ? 0 : (double) distance.bytes() / retention.bytesMax());
-        if (millis != 0 && millis != Long.MAX_VALUE) {
+        if (millis != 0 && millis != Long.MAX_VALUE && (distance == null || distance.values() > 0)) {
             used = Math.max(used, (double) (System.currentTimeMillis() - millis) / retention.ageMillisMax());
         }
         return new Described(consumer.name(), place.toString(),

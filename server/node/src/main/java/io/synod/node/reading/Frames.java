@@ -1,5 +1,7 @@
 package io.synod.node.reading;
 
+import org.jspecify.annotations.Nullable;
+
 import io.synod.learner.log.DeliveredLog;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
@@ -86,6 +88,11 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
         private final SubscriberSocket remote;
         private final DeliveredLog log;
         private final BinaryBatch batch;
+
+/** The session and the number of the append for whose end a full frame waits; null if none waits. */
+private @Nullable SessionId overdue;
+
+private long overdueNumber;
         private final boolean hasLabels;
 
         /** @param protocol one of {@link #PROTOCOLS} */
@@ -106,20 +113,28 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
             add(instance, index, session, number, hasLabels ? value.whole() : value.value(), value.hasMore());
         }
 
-        /** No frame ends within an append (rule T2). */
-        private void add(long instance, int index, SessionId session, long number, Bytes value, boolean hasMore) {
-            if (batch.add(log.logId(), instance, index, session, number, value) && !hasMore) {
-                try {
-                    flush();
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            }
-        }
+        /** No frame ends within an append (rule T2). A filter may leave out an append's last value, and then the next number tells that it is over. */
+private void add(long instance, int index, SessionId session, long number, Bytes value, boolean hasMore) {
+try {
+if (overdue != null && (overdueNumber != number || !session.equals(overdue))) {
+flush();
+}
+if (batch.add(log.logId(), instance, index, session, number, value)) {
+overdue = session;
+overdueNumber = number;
+if (!hasMore) {
+flush();
+}
+}
+} catch (IOException e) {
+throw new UncheckedIOException(e);
+}
+}
 
-        @Override
+@Override
         public void flush() throws IOException {
-            ByteBuffer frame = batch.take();
+            overdue = null;
+ByteBuffer frame = batch.take();
             if (frame != null) {
                 remote.sendBinary(frame);
             }
