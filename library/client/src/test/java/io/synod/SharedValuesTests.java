@@ -93,8 +93,8 @@ class SharedValuesTests {
     interface League {}
 
     static final class Ranking implements League {
-        Map<String, Integer> scores = new HashMap<>();
-        Set<String> ranks = new TreeSet<>(Comparator.comparing(scores::get));
+        List<String> arrivals = new ArrayList<>();
+        Set<String> ranks = new TreeSet<>(Comparator.comparingInt(arrivals::indexOf));
         Limits limits = USUAL;
     }
 
@@ -169,8 +169,8 @@ class SharedValuesTests {
     void whatAComparatorHasCapturedIsFilledAgain() {
         Ranking saved = new Ranking();
         LocalCopy<League> copy = new LocalCopy<>(League.class, saved);
-        saved.scores.putAll(Map.of("ann", 2, "bob", 1));
-        saved.ranks.addAll(saved.scores.keySet());
+        saved.arrivals.addAll(List.of("bob", "ann"));
+        saved.ranks.addAll(saved.arrivals);
         saved.limits = new Limits(5);
         Ranking other = new Ranking();
 

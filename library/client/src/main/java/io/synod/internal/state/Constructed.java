@@ -7,7 +7,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,8 +62,9 @@ final class Constructed {
     }
 
     private static Set<Object> changeableIn(Object owner, List<StateField> fields) {
-        return linksOf(owner, fields).stream().filter(Link::isChangeable).map(Link::value)
-                .collect(Collectors.toCollection(Constructed::identitySet));
+        Set<Object> values = identitySet();
+        linksOf(owner, fields).stream().filter(Link::isChangeable).forEach(link -> values.add(link.value));
+        return values;
     }
 
     /**

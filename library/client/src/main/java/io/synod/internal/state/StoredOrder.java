@@ -1,7 +1,5 @@
 package io.synod.internal.state;
 
-import io.synod.Entry;
-
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Iterator;

@@ -118,8 +118,8 @@ public final class StoredType {
     }
 
     private boolean leadsTo(StoredType wanted, Set<StoredType> asked) {
-        return kind != Kind.OBJECT && asked.add(this) && parts.stream().map(Part::type)
-                .anyMatch(type -> type != null && (type.equals(wanted) || type.leadsTo(wanted, asked)));
+        return kind != Kind.OBJECT && asked.add(this) && parts.stream()
+                .anyMatch(part -> part.type != null && (part.type.equals(wanted) || part.type.leadsTo(wanted, asked)));
     }
 
     @Override
