@@ -42,6 +42,24 @@ spec:
       ports:
         - {port: http, protocol: TCP}
 ---
+# The Java library and the command line send datagrams to the members themselves. The answers belong to the same connections.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: synod-library
+  labels: {app.kubernetes.io/part-of: synod}
+spec:
+  podSelector:
+    matchExpressions:
+      - {key: app.kubernetes.io/name, operator: In, values: [acceptor, proposer, learner]}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - namespaceSelector: {}
+          podSelector: {matchLabels: {synod-access: "true"}}
+      ports:
+        - {port: paxos, protocol: UDP}
+---
 # Prometheus scrapes from a namespace of its own.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -256,4 +256,21 @@ class KubernetesTests {
         templates().forEach((name, pods) -> assertThat(pods.getSpec().getContainers().getFirst().getVolumeMounts())
                 .extracting(VolumeMount::getName).as(name).containsExactlyInAnyOrderElementsOf(volumes.get(name)));
     }
+
+    @Test
+    void theLibrarysDatagramsAreAdmittedToEveryMember() throws IOException {
+        Set<String> admitting = new HashSet<>();
+        for (NetworkPolicy policy : objects(NetworkPolicy.class)) {
+            boolean admits = policy.getSpec().getIngress().stream().anyMatch(rule -> rule.getFrom().stream()
+                    .anyMatch(peer -> peer.getPodSelector() != null
+                            && peer.getPodSelector().getMatchLabels().containsKey("synod-access"))
+                    && rule.getPorts().stream().anyMatch(
+                            port -> port.getProtocol().equals("UDP") && port.getPort().getStrVal().equals("paxos")));
+            if (admits) {
+                policy.getSpec().getPodSelector().getMatchExpressions()
+                        .forEach(selected -> admitting.addAll(selected.getValues()));
+            }
+        }
+        assertThat(admitting).containsExactlyInAnyOrder("acceptor", "proposer", "learner");
+    }
 }
