@@ -25,6 +25,7 @@ final class ClusterNotes {
         for (ServiceState service : services) {
             service.report().complaints().forEach(complaint -> lines.add(service.name() + " " + complaint));
         }
+        addUnlessNull(lines, strayed());
         addUnlessNull(lines, sealing());
         addUnlessNull(lines, rotation());
         addUnlessNull(lines, trimHeldUp());
@@ -42,6 +43,17 @@ final class ClusterNotes {
         if (line != null) {
             lines.add(line);
         }
+    }
+
+    /** Names the members that have lost their stores and cannot find that out, because members have changed; null if none has. */
+    private @Nullable String strayed() {
+        List<String> strayed = services.stream()
+                .filter(service -> service.report().isForming() && service.membership() == 0)
+                .map(service -> service.name().toString()).toList();
+        return strayed.isEmpty() || services.stream().noneMatch(service -> service.membership() > 1) ? null
+                : "without a store, and configured with former members: " + String.join(", ", strayed)
+                        + ". Configure the present members there, restart, and rejoin; if too many are lost for that,"
+                        + " ./synod recover begins a new log";
     }
 
     /** Says whether datagrams are sealed, and with which keys; null if no process says so. */

@@ -113,8 +113,32 @@ class ConsoleIT {
             aValueIsSubmittedByKeysAndArrives(browser);
             assertThat(browser.evaluate("document.cookie + location.href + localStorage.length"))
                     .isEqualTo("http://127.0.0.1:" + cluster.httpPort("learner-0") + "/0");
+            browser.click("[popovertarget=menu]");
+            browser.click("#state-open");
+            browser.await("the state is shown", SOON,
+                    "document.getElementById('state-text').textContent.includes('incarnation')");
+            browser.click("#state button");
             browser.click("#forget");
             verdict(browser, "A token is needed.");
+        }
+    }
+
+    @Test
+    void theConsoleWorksBehindAProxyWithAPathPrefix() throws IOException {
+        Requirement.CHROMIUM.orSkip(getClass(), Browser.isPossible());
+        try (ProcessCluster cluster = ProcessCluster.up(directory, "--replicas", "1");
+                PrefixProxy proxy = new PrefixProxy("/synod", cluster.httpPort("replica-0"));
+                Browser browser = Browser.start(profile)) {
+            browser.open(proxy.url() + "/console/index.html", WIDTH, HEIGHT, false);
+            verdict(browser, "Healthy.");
+            aValueIsSubmittedByKeysAndArrives(browser);
+            browser.click("nav a");
+            browser.await("the calls are listed", SOON, "document.getElementById('back')?.hidden === false");
+            assertThat(browser.text("#calls")).contains(proxy.url() + "/api/values");
+            browser.click("#back");
+            verdict(browser, "Healthy.");
+            assertThat(proxy.strays()).isEmpty();
+            assertThat(browser.complaints()).isEmpty();
         }
     }
 

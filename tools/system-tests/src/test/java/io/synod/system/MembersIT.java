@@ -2,6 +2,8 @@ package io.synod.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -133,17 +135,43 @@ class MembersIT {
         }
     }
 
-    /** The first replica runs on, and commands would take its log for the whole. */
+    @Test
+    void theOnlyReplicaIsReplacedAndItsBackupRestoresTheSameShape() throws IOException {
+        Path backup = directory.resolve("backup");
+        try (ProcessCluster cluster =
+                ProcessCluster.up(Files.createDirectory(directory.resolve("old")), "--replicas", "1")) {
+            cluster.synod().run("submit", "one").requireOk();
+            Synod.Result replaced = cluster.synod().run("members", "replace", "replica", "0").requireOk();
+            assertThat(replaced.err()).contains("replica-1 is added first");
+            assertThat(replaced.out().lines().filter(line -> line.startsWith("replica-"))).singleElement().asString()
+                    .contains("replica-1", ":" + cluster.udpPort("replica-1"), "acceptor, proposer (leads), learner");
+            cluster.synod().run("submit", "two").requireOk();
+            Await.until("the new replica has all", Duration.ofSeconds(30),
+                    () -> cluster.role("replica-1", "learner").path("held").asLong() == cluster.delivered("replica-1")
+                            && cluster.deliveredLog("replica-1").size() == 2);
+            cluster.synod().run("backup", backup.toString()).requireOk();
+        }
+        try (ProcessCluster cluster = ProcessCluster.restored(Files.createDirectory(directory.resolve("new")), backup)) {
+            assertThat(cluster.services()).containsExactlyInAnyOrder("replica-1", "client-0");
+            cluster.synod().run("submit", "three").requireOk();
+            assertThat(cluster.synod().run("tail").requireOk().out()).contains("\tone", "\ttwo");
+        }
+    }
+
+    /** The first replica runs on. Commands that are sent to it must not take its log for the whole, and others turn to a member. */
     private void requireRemoved(ProcessCluster cluster, String replica) {
         Await.until(replica + " is not ready", Duration.ofSeconds(30),
                 () -> cluster.get(replica, "/actuator/health/readiness").status() == 503);
         assertThat(cluster.log(replica)).contains("it was removed");
         assertThat(cluster.get(replica, "/api/position").status()).isEqualTo(503);
-        for (Synod.Result refused : List.of(cluster.synod().run("tail"),
-                cluster.synod().run("backup", directory.resolve("backup").toString()))) {
+        for (Synod.Result refused : List.of(cluster.synod().run("tail", "--learner", "0"),
+                cluster.synod().run("backup", "--learner", "0", directory.resolve("backup").toString()))) {
             assertThat(refused.exit()).isNotZero();
             assertThat(refused.err()).contains("learner 0 is not in membership 3");
         }
+        assertThat(cluster.synod().run("tail").requireOk().out()).contains("one");
+        cluster.synod().run("backup", directory.resolve("backup").toString()).requireOk();
+        cluster.synod().run("trim", "1").requireOk();
     }
 
     private static void members(ProcessCluster cluster, String change) {

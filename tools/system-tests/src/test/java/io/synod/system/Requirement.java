@@ -28,7 +28,9 @@ enum Requirement {
     /** Rules of the firewall. */
     FIREWALL("root and iptables"),
     /** File systems in files, mounted by this process. */
-    VOLUME("root, loop devices and mkfs.ext4");
+    VOLUME("root, loop devices and mkfs.ext4"),
+    /** Namespaces for networks and mounts, made by this process. */
+    NAMESPACES("root, ip and unshare");
 
     private static final String PROPERTY = "synod.require";
 

@@ -37,7 +37,6 @@ class SeveralMachinesIT {
     private static final int HOSTS = 3;
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final long BYTES_MAX = 170_000_000;
-    private static final Pattern BLOCK = Pattern.compile("```(sh|yaml)\n(.*?)```", Pattern.DOTALL);
     private static final String FOLDER = "/synod-files";
     /** Starts units as systemd would, by their own lines. */
     private static final String SYSTEMCTL = """
@@ -128,28 +127,31 @@ class SeveralMachinesIT {
         Path packaged = only("synod_.*\\.deb");
         GenericContainer<?> own = machine(packaged);
         List<GenericContainer<?>> hosts = new ArrayList<>();
-        String page = Files.readString(Synod.root().resolve("docs/operations.md"));
-        String section = page.substring(page.indexOf("\n## Several machines"), page.indexOf("\n## Restarting"));
+        String section = String.join("\0", Manual.blocks("Several machines"));
+        List<String> addresses = new ArrayList<>();
         for (int id = 0; id < HOSTS; id++) {
             hosts.add(machine(packaged));
-            section = section.replace("10.0.0." + (id + 1), ok(hosts.get(id), "hostname -i").strip());
+            addresses.add(ok(hosts.get(id), "hostname -i").strip());
+            section = section.replace("10.0.0." + (id + 1), addresses.get(id));
         }
-        List<String> blocks = BLOCK.matcher(section).results().map(block -> block.group(2)).toList();
-        assertThat(blocks).as("install, keys, cluster.yml, replica.yml, start, try").hasSize(6);
+        List<String> blocks = List.of(section.split("\0"));
+        assertThat(blocks).as("at the desk, on each host, try").hasSize(3);
 
-        ok(own, blocks.get(0) + blocks.get(1));
-        own.copyFileToContainer(Transferable.of(blocks.get(2)), FOLDER + "/cluster.yml");
-        own.copyFileToContainer(Transferable.of(blocks.get(3)), FOLDER + "/replica.yml");
-        String files = ok(own, "tar -c --exclude=ops.token --exclude='*.deb' . | base64 -w 0");
+        // The machines have no ssh, so the folders travel through this test.
+        ok(own, "scp() { test -f \"$2/install\"; }\n" + blocks.get(0));
         for (int id = 0; id < HOSTS; id++) {
-            ok(hosts.get(id), "base64 -d <<< '" + files + "' | tar -x\n" + blocks.get(0) + "ID=" + id + "\n"
-                    + blocks.get(4));
+            String folder = ok(own, "tar -c -C orders " + addresses.get(id) + " | base64 -w 0");
+            ok(hosts.get(id), "base64 -d <<< '" + folder + "' | tar -x\n"
+                    + blocks.get(1).replace(addresses.getFirst(), addresses.get(id)));
         }
-        Await.until("the cluster takes values", SOON, () -> bash(own, "set -e\n" + blocks.get(5)).getExitCode() == 0,
+        Await.until("the cluster takes values", SOON, () -> bash(own, "set -e\n" + blocks.get(2)).getExitCode() == 0,
                 () -> hosts.stream().map(host -> bash(host, "tail -n 5 /var/log/*-?.log").getStdout()).toList()
                         .toString());
 
         hosts.getLast().getDockerClient().killContainerCmd(hosts.getLast().getContainerId()).exec();
-        assertThat(ok(own, blocks.get(5).replace("hello", "'still here'"))).contains("\thello", "\tstill here");
+        Await.until("the others go on", SOON, () -> bash(own, "synod status --ready --cluster orders/cluster.yml")
+                .getExitCode() == 0);
+        ExecResult tried = bash(own, blocks.get(2).replace("hello", "'still here'"));
+        assertThat(tried.getStdout()).contains("\thello", "\tstill here", "Working, not complete.");
     }
 }
