@@ -154,6 +154,13 @@ class ClusterStateTests {
                 .isEqualTo("datagrams are in plain text; ./synod up makes a key when none of the cluster runs");
     }
 
+    @Test
+    void saysHowFarARotationIs() {
+        assertThat(lastLine(service(NodeType.ACCEPTOR, "{\"transport\": {\"keys\": {\"sending\": 1, \"accepted\": [1, 2]}}}"),
+                service(NodeType.LEARNER, "{\"transport\": {\"keys\": {\"sending\": 1, \"accepted\": [1]}}}")))
+                .isEqualTo("the rotation from key 1 to key 2 is in step 1 of 3: key 2 is missing at learner-0");
+    }
+
     private static ServiceState sealing(NodeType type, int key) {
         return service(type, "{\"transport\": {\"keys\": {\"sending\": " + key + "}}}");
     }

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.cli.backup.Backup;
 import io.synod.cli.backup.BackupNote;
 import io.synod.cli.backup.FileSum;
+import io.synod.cli.backup.Shape;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.protocol.LogId;
+import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
+import io.synod.protocol.Quorums;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,5 +100,21 @@ class RestorationTests {
             restoration.place(PLAN);
         }
         assertThat(target().planFile()).hasContent(before);
+    }
+
+    @Test
+    void aRestoreHasTheMembersOfTheBackupAndNoOthers() {
+        BackupNote note = new BackupNote("orders", 4, new Continuation(new LogId(7), 42), 1, Map.of());
+        BackupNote ofReplicas = note.shaped(
+                new Shape(Stream.of("replica-1", "replica-3", "replica-4").map(NodeId::parse).toList(), new Quorums(3, 3, 1)));
+
+        ClusterPlan same = Restoration.plan(ofReplicas, null, 0);
+        assertThat(same.services()).map(ServiceName::toString).containsExactly("replica-1", "replica-3", "replica-4",
+                "client-0");
+        assertThat(same.quorums()).isEqualTo(new Quorums(3, 3, 1));
+        assertThat(Restoration.plan(ofReplicas, 1, 0).services()).map(ServiceName::toString)
+                .containsExactly("acceptor-0", "proposer-0", "learner-4", "client-0");
+        assertThat(Restoration.plan(note, null, 0).services()).map(ServiceName::toString)
+                .containsExactly("acceptor-0", "acceptor-1", "acceptor-2", "proposer-0", "learner-4", "client-0");
     }
 }

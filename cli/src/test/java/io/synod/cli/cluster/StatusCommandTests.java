@@ -1,10 +1,13 @@
 package io.synod.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.synod.cli.SynodCommand;
+import io.synod.cli.shared.ClusterOption;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.StubMember;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -102,6 +105,34 @@ class StatusCommandTests {
         assertThat(out.toString()).startsWith("No answer. ").contains("silent");
         assertThat(run("status", "--data", directory.toString())).isEqualTo(ExitStatus.UNREACHABLE.code());
         assertThat(status("--data", directory.toString())).isEqualTo(ExitStatus.USAGE.code());
+    }
+
+    @Test
+    void aLeaderAndAClientServiceThatTheFileDoesNotNameAreJudged() throws IOException {
+        try (StubMember old = new StubMember(0);
+                StubMember added = new StubMember(1);
+                StubMember client = new StubMember(2)) {
+            old.knows(2, old, added);
+            added.knows(2, old, added).at("/roles/proposer").put("state", "LEADER");
+            added.at("/cluster").putArray("clientServices").add(client.http());
+            String file = Files.writeString(directory.resolve("old.properties"),
+                    "paxos.cluster.name=orders\npaxos.cluster.replicas=" + old.udp()).toString();
+            assertThat(run("status", "--cluster", file)).isZero();
+            assertThat(out.toString()).startsWith("Healthy. replica-1 leads, 2 of 2 acceptors vote.");
+            client.close();
+            assertThat(run("status", "--cluster", file)).isEqualTo(ExitStatus.FAILED.code());
+            assertThat(out.toString()).contains("Working, not complete. client at " + client.http() + " does not run");
+        }
+    }
+
+    @Test
+    void aFileThatNamesNoMemberIsRefused() throws IOException {
+        String file = Files.writeString(directory.resolve("cluster.yml"), "paxos.cluster.name: orders\n").toString();
+        assertThatThrownBy(() -> ClusterOption.readElsewhere(Path.of(file))).hasMessageContaining("names no member");
+        for (String command : List.of("status", "tail", "submit", "members", "recover", "upgrade")) {
+            assertThat(run(command, "--cluster", file)).as(command).isEqualTo(ExitStatus.USAGE.code());
+        }
+        assertThat(err.toString().lines()).hasSize(6).allMatch(line -> line.contains("names no member"));
     }
 
     private int status(String... options) throws IOException {

@@ -80,7 +80,7 @@ public final class InProcessCluster implements AutoCloseable {
     }
 
     /** Returns different addresses on the loopback whose UDP ports were free just now. */
-    static List<String> freeAddresses(int count) {
+    public static List<String> freeAddresses(int count) {
         if (count == 0) {
             return new ArrayList<>();
         }

@@ -1,7 +1,16 @@
 package io.synod.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.protocol.RoleType;
+import io.synod.protocol.StorageId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.RocksDBException;
@@ -22,5 +31,43 @@ class RocksEngineTests {
     void f06ASyncThatFindsNoRoomIsAFailedCommit(Status.SubCode subCode, String state, boolean full) {
         RocksDBException failure = new RocksDBException(state, new Status(Status.Code.IOError, subCode, state));
         assertThat(RocksEngine.failed("cannot commit", failure) instanceof DiskFullException).isEqualTo(full);
+    }
+
+    private static StoreIdentity identity(RoleType role) {
+        return new StoreIdentity("orders", role, 4, new StorageId(1, 2), new CommitTag(3, 4));
+    }
+
+    /** RocksDB notes the options of each opening in a file of its own. */
+    @ParameterizedTest
+    @CsvSource({"ACCEPTOR, 2", "LEARNER, 0"})
+    void onlyAnEngineThatAddsNoSortedFilesReusesItsLogFiles(RoleType role, int reused, @TempDir Path store)
+            throws IOException {
+        Path directory = store.resolve("engine");
+        RocksEngine.make(directory, identity(role));
+        try (RocksEngine engine = RocksEngine.open(directory, identity(role), RocksEngine.Sizes.USUAL);
+                Stream<Path> files = Files.list(directory)) {
+            assertThat(files.filter(file -> file.getFileName().toString().startsWith("OPTIONS"))).isNotEmpty()
+                    .allSatisfy(options -> assertThat(options).content().contains("recycle_log_file_num=" + reused));
+            if (reused > 0) {
+                assertThatThrownBy(() -> engine.addSorted(engine.family(0), writer -> {}))
+                        .isInstanceOf(IllegalStateException.class);
+            }
+        }
+    }
+
+    @Test
+    void aStoreThatIsHandedOverOpensOnlyForItsNewOwner(@TempDir Path store) throws IOException {
+        StoreIdentity former = identity(RoleType.LEARNER);
+        byte[] family = {'l'};
+        RocksEngine.make(store.resolve("engine"), former, family);
+        StoreFiles.write(store.resolve(StoreDirectory.IDENTITY), former.toLines());
+
+        RocksEngine.handOver(store, 1, new StorageId(1, 9));
+
+        StoreIdentity next = StoreIdentity.read(store.resolve(StoreDirectory.IDENTITY));
+        assertThat(next).isEqualTo(new StoreIdentity("orders", RoleType.LEARNER, 1, new StorageId(1, 9), former.tag()));
+        RocksEngine.openToRead(store.resolve("engine"), next, family).close();
+        assertThatThrownBy(() -> RocksEngine.openToRead(store.resolve("engine"), former, family))
+                .hasMessageContaining("belong to another store");
     }
 }
