@@ -5,7 +5,6 @@ import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ConfigurationException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +24,8 @@ final class DistantCluster {
     ClusterState look() {
         Roster roster = http.roster(file);
         remarks.clear();
-        Stream.of(roster.whyUnreached(), whyUnheard(roster)).filter(Objects::nonNull).forEach(remarks::add);
+        Stream.ofNullable(roster.whyUnreached()).forEach(remarks::add);
+        Stream.ofNullable(whyUnheard(roster)).forEach(remarks::add);
         ClusterState state = ClusterState.read(roster, http);
         // A file that names former members is kept, so that the next look also finds those that still run.
         if (state.former().isEmpty()) {

@@ -17,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Puts a service that runs in the place of a member, which may be dead or alive. A run that is interrupted is finished by the next. */
+/** Puts a service that runs in the place of a member, which may be dead or alive. */
 final class Replacing {
 
     private static final long LOOK_MILLIS = 500;
@@ -82,7 +82,12 @@ final class Replacing {
             return change(put, null);
         }
         if (MembersCalls.isMember(before, next.toString())) {
-            return hasFormer ? change(null, former) : before;
+            if (hasFormer) {
+                // A mistyped address must not make the cluster smaller.
+                throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: " + next
+                        + " is a member already; if it was added for " + former + ", members remove does the rest");
+            }
+            return before;
         }
         if (!hasFormer) {
             throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: " + former + " is no member");

@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -131,7 +132,7 @@ final class Inquiry {
 
     /** Returns the view with the newest membership. Numbers count within a log, so a log that another continues is left out. */
     private JsonNode informed() {
-        List<JsonNode> views = answers.values().stream().map(Survey.Answer::view).filter(Objects::nonNull)
+        List<JsonNode> views = answers.values().stream().flatMap(answer -> Stream.ofNullable(answer.view()))
                 .filter(view -> view.path("cluster").has("members")).toList();
         List<Continuation> continuations = views.stream().map(view -> view.at("/cluster/continues").asString(""))
                 .filter(text -> !text.isEmpty()).map(Continuation::parse).toList();

@@ -113,8 +113,8 @@ public final class Roster {
 
     /** Returns what the members' log takes over from former ones; null for nothing. A member that lost its disk may not know. */
     public @Nullable Continuation continuation() {
-        return members.stream().map(Sighting::continuation).filter(Objects::nonNull)
-                .max(Comparator.comparingInt(former -> former.toString().split(",").length)).orElse(null);
+        return members.stream().flatMap(member -> Stream.ofNullable(member.continuation()))
+                .max(Comparator.comparingInt(former -> former.toString().split(",", -1).length)).orElse(null);
     }
 
     /** Returns the cluster file with the present members in the place of those that it names. */

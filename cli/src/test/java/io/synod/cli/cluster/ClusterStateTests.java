@@ -156,7 +156,8 @@ class ClusterStateTests {
 
     @Test
     void saysHowFarARotationIs() {
-        assertThat(lastLine(service(NodeType.ACCEPTOR, "{\"transport\": {\"keys\": {\"sending\": 1, \"accepted\": [1, 2]}}}"),
+        assertThat(lastLine(
+                service(NodeType.ACCEPTOR, "{\"transport\": {\"keys\": {\"sending\": 1, \"accepted\": [1, 2]}}}"),
                 service(NodeType.LEARNER, "{\"transport\": {\"keys\": {\"sending\": 1, \"accepted\": [1]}}}")))
                 .isEqualTo("the rotation from key 1 to key 2 is in step 1 of 3: key 2 is missing at learner-0");
     }

@@ -106,7 +106,8 @@ class RestorationTests {
     void aRestoreHasTheMembersOfTheBackupAndNoOthers() {
         BackupNote note = new BackupNote("orders", 4, new Continuation(new LogId(7), 42), 1, Map.of());
         BackupNote ofReplicas = note.shaped(
-                new Shape(Stream.of("replica-1", "replica-3", "replica-4").map(NodeId::parse).toList(), new Quorums(3, 3, 1)));
+                new Shape(Stream.of("replica-1", "replica-3", "replica-4").map(NodeId::parse).toList(),
+                        new Quorums(3, 3, 1)));
 
         ClusterPlan same = Restoration.plan(ofReplicas, null, 0);
         assertThat(same.services()).map(ServiceName::toString).containsExactly("replica-1", "replica-3", "replica-4",

@@ -119,7 +119,7 @@ class StatusCommandTests {
                     "paxos.cluster.name=orders\npaxos.cluster.replicas=" + old.udp()).toString();
             assertThat(run("status", "--cluster", file)).isZero();
             assertThat(out.toString()).startsWith("Healthy. replica-1 leads, 2 of 2 acceptors vote.");
-            client.close();
+            client.stop();
             assertThat(run("status", "--cluster", file)).isEqualTo(ExitStatus.FAILED.code());
             assertThat(out.toString()).contains("Working, not complete. client at " + client.http() + " does not run");
         }

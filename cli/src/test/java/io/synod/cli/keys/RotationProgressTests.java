@@ -27,6 +27,7 @@ class RotationProgressTests {
 
     @Test
     void keyOneFollowsTheLast() {
-        assertThat(progress(List.of(255, 1), List.of(255, 1))).startsWith("the rotation from key 255 to key 1 has done step 1");
+        assertThat(progress(List.of(255, 1), List.of(255, 1)))
+                .startsWith("the rotation from key 255 to key 1 has done step 1");
     }
 }

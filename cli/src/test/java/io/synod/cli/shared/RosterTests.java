@@ -89,7 +89,7 @@ class RosterTests {
     void learnersThatServeComeFirst() {
         one.knows(1, zero, one, two);
         assertThat(names(find(zero, one).learners())).containsExactly("replica-0", "replica-1", "replica-2");
-        zero.close();
+        zero.stop();
         one.at("/roles/learner").put("delivered", 1);
         assertThat(names(find(zero, one).learners())).containsExactly("replica-2", "replica-1", "replica-0");
         assertThatThrownBy(() -> find(zero, one).learner(7))
@@ -102,7 +102,7 @@ class RosterTests {
         assertThatThrownBy(() -> find("paxos.cluster.name=stock", zero.udp()).requireReached())
                 .hasMessageContaining("belongs to the cluster 'orders', and the file names 'stock'");
         assertThat(find("", zero.udp()).requireReached().whyUnheard()).contains("the cluster is called 'orders'");
-        zero.close();
+        zero.stop();
         assertThatThrownBy(() -> find(zero).requireReached())
                 .hasMessageContaining("nobody of the cluster file answers: replica-0 at " + zero.http())
                 .isInstanceOfSatisfying(CommandFailure.class,

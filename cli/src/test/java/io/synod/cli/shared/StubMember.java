@@ -57,8 +57,13 @@ public final class StubMember implements AutoCloseable {
         return "127.0.0.1:" + (server.getAddress().getPort() - NodeType.HTTP_ABOVE_UDP);
     }
 
+    /** Answers no more. */
+    public void stop() {
+        server.stop(0);
+    }
+
     @Override
     public void close() {
-        server.stop(0);
+        stop();
     }
 }

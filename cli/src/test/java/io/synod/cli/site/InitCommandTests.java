@@ -41,7 +41,8 @@ class InitCommandTests {
         commandLine.setOut(new PrintWriter(out, true));
         commandLine.setErr(new PrintWriter(err, true));
         return commandLine
-                .execute(Stream.concat(Stream.of("init", site().toString()), Stream.of(arguments)).toArray(String[]::new));
+                .execute(Stream.concat(Stream.of("init", site().toString()), Stream.of(arguments))
+                        .toArray(String[]::new));
     }
 
     private List<String> replicas(String folder) {
@@ -68,7 +69,8 @@ class InitCommandTests {
 
     @Test
     void mistakesWriteNothingAndKeysAreNeverOverwritten() throws IOException {
-        for (List<String> wrong : List.of(List.<String>of(), List.of("../up"), List.of("a:1", "a:1"), List.of("a:65000"),
+        for (List<String> wrong : List.of(List.<String>of(), List.of("../up"), List.of("a:1", "a:1"),
+                List.of("a:65000"),
                 List.of("a", "--refresh"), List.of("a", "--name", "a b"), List.of("--add", "a"))) {
             assertThat(init(wrong.toArray(String[]::new))).as("%s", wrong).isEqualTo(ExitStatus.USAGE.code());
         }

@@ -67,7 +67,8 @@ class HostLimitsIT {
                 """, Synod.root().resolve("synod").toString(), temporary.toString()));
         assertThat(ended.exit()).isEqualTo(1);
         assertThat(ended.output()).doesNotContain("\tat ")
-                .contains("Cannot start: the web server cannot write to the directory for temporary files, " + temporary);
+                .contains(
+                        "Cannot start: the web server cannot write to the directory for temporary files, " + temporary);
     }
 
     @Test
@@ -87,10 +88,12 @@ class HostLimitsIT {
         }
     }
 
-    private static Http.Answer post(HttpClient http, ProcessCluster cluster, String call, String json, boolean chunked) {
+    private static Http.Answer post(HttpClient http, ProcessCluster cluster, String call, String json,
+            boolean chunked) {
         HttpRequest.BodyPublisher body = HttpRequest.BodyPublishers.ofString(json);
         return Http.call(http,
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + cluster.httpPort(REPLICA) + "/actuator/" + call))
+                HttpRequest
+                        .newBuilder(URI.create("http://127.0.0.1:" + cluster.httpPort(REPLICA) + "/actuator/" + call))
                         .header("Content-Type", "application/json")
                         .POST(chunked ? HttpRequest.BodyPublishers.fromPublisher(body) : body).build());
     }

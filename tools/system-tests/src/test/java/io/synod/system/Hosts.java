@@ -53,7 +53,8 @@ final class Hosts implements AutoCloseable {
         this.directory = directory;
         Path bin = Files.createDirectory(directory.resolve("bin"));
         for (Map.Entry<String, String> program : PROGRAMS.entrySet()) {
-            Path script = Files.writeString(bin.resolve(program.getKey()), "#!/bin/bash\nset -e\n" + program.getValue());
+            Path script =
+                    Files.writeString(bin.resolve(program.getKey()), "#!/bin/bash\nset -e\n" + program.getValue());
             Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
         }
         Files.createSymbolicLink(bin.resolve("synod"), Synod.root().resolve("synod"));

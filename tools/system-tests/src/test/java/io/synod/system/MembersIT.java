@@ -151,7 +151,8 @@ class MembersIT {
                             && cluster.deliveredLog("replica-1").size() == 2);
             cluster.synod().run("backup", backup.toString()).requireOk();
         }
-        try (ProcessCluster cluster = ProcessCluster.restored(Files.createDirectory(directory.resolve("new")), backup)) {
+        try (ProcessCluster cluster =
+                ProcessCluster.restored(Files.createDirectory(directory.resolve("new")), backup)) {
             assertThat(cluster.services()).containsExactlyInAnyOrder("replica-1", "client-0");
             cluster.synod().run("submit", "three").requireOk();
             assertThat(cluster.synod().run("tail").requireOk().out()).contains("\tone", "\ttwo");

@@ -107,7 +107,8 @@ class ProceduresIT {
         List<String> blocks = Manual.blocks("Several machines");
         hosts.ok(atMost(3, blocks.get(0)));
         for (int id = 0; id < 3; id++) {
-            hosts.ok("ssh root@" + address(id) + " '" + atMost(2, blocks.get(1)).replace(address(0), address(id)) + "'");
+            hosts.ok(
+                    "ssh root@" + address(id) + " '" + atMost(2, blocks.get(1)).replace(address(0), address(id)) + "'");
         }
         awaitHealthy();
         assertThat(hosts.ok(blocks.get(2))).contains("\thello", "Healthy.");

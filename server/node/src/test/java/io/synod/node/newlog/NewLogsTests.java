@@ -66,8 +66,10 @@ class NewLogsTests {
         NewLogs logs;
         try (ServerNode node = ServerNode.start(configuration())) {
             logs = new NewLogs(node.core());
-            assertThatThrownBy(() -> logs.begin(log(FIRST), NewLogs.LearnerData.OWN)).hasMessageContaining("not halted");
-            assertThatThrownBy(() -> logs.halt(log(FIRST), NewLogs.LearnerData.BACKUP)).hasMessageContaining("no backup");
+            assertThatThrownBy(() -> logs.begin(log(FIRST), NewLogs.LearnerData.OWN))
+                    .hasMessageContaining("not halted");
+            assertThatThrownBy(() -> logs.halt(log(FIRST), NewLogs.LearnerData.BACKUP))
+                    .hasMessageContaining("no backup");
             assertThat(node.loop().awaitEnd(0)).isFalse();
             logs.halt(log(FIRST), NewLogs.LearnerData.OWN);
             assertThat(node.loop().state()).isEqualTo(EventLoop.State.STOPPED);
@@ -81,7 +83,8 @@ class NewLogsTests {
         assertThat(directory.resolve("acceptor/store")).doesNotExist();
         assertThat(directory.resolve("acceptor/former-1/store")).isDirectory();
         assertThat(directory.resolve("learner/store")).isDirectory();
-        assertThat(NewLogNote.overrides(configured())).containsEntry(CONTINUES, FIRST.toString()).containsEntry(REPLICAS,
+        assertThat(NewLogNote.overrides(configured())).containsEntry(CONTINUES, FIRST.toString()).containsEntry(
+                REPLICAS,
                 addresses.get(0) + ",-," + addresses.get(2));
     }
 
@@ -103,7 +106,8 @@ class NewLogsTests {
         try (ServerNode node = ServerNode.start(configuration())) {
             NewLogs logs = new NewLogs(node.core());
             for (String wrong : List.of("../store/synced", "store/../../lock", "store", directory + "/file")) {
-                assertThatThrownBy(() -> logs.put(wrong, 3, ABC, bytes("abc"))).hasMessageContaining("must be a path below");
+                assertThatThrownBy(() -> logs.put(wrong, 3, ABC, bytes("abc")))
+                        .hasMessageContaining("must be a path below");
             }
             assertThatThrownBy(() -> logs.put("store/a", 3, ABC, bytes("abd"))).hasMessageContaining("other bytes");
             logs.put("store/b", 3, ABC, bytes("abc, and more than was announced"));
