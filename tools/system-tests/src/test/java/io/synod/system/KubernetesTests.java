@@ -104,7 +104,7 @@ class KubernetesTests {
 
     @Test
     void everyFieldIsOneOfTheApi() throws IOException {
-        assertThat(objects()).hasSize(16);
+        assertThat(objects()).hasSize(17);
         Set<String> names = new HashSet<>();
         for (HasMetadata object : objects()) {
             assertThat(names.add(object.getKind() + " " + object.getMetadata().getName())).isTrue();
