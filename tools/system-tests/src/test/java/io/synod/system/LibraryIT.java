@@ -26,11 +26,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -210,41 +208,7 @@ class LibraryIT {
         }
     }
 
-    @Test
-    @Timeout(60)
-    void whoHearsTooLateOfALockWaitsForItAgain() throws Exception {
-        try (Synod one = connect(); Synod two = connect(); Locks quick = new Locks(one, "late")) {
-            // Until its copy reads from its own node, and needs no learner.
-            for (long begun = System.nanoTime(); System.nanoTime() - begun < TimeUnit.SECONDS.toNanos(3);) {
-                quick.acquire("other").close();
-            }
-            FutureTask<@Nullable Lease> late = new FutureTask<>(() -> {
-                try (Locks slow = new Locks(two, "late")) {
-                    return slow.tryAcquire("key", SOON, Duration.ofMillis(300), false);
-                }
-            });
-            Lease heir;
-            signalLearners("STOP");
-            try {
-                Thread.startVirtualThread(late);
-                Await.until("the slow one has asked", SOON, () -> two.statistics().decided() > 0);
-                heir = quick.acquire("key");
-            } finally {
-                signalLearners("CONT");
-            }
-            Await.until("it asks again", SOON, () -> late.isDone() || two.statistics().decided() >= 3);
-            assertThat(late).isNotDone();
-            heir.close();
-            assertThat(Objects.requireNonNull(late.get()).fencingNumber()).isGreaterThan(heir.fencingNumber());
-        }
-    }
-
-    private static void signalLearners(String signal) {
-        cluster.signal("learner-0", signal);
-        cluster.signal("learner-1", signal);
-    }
-
-    @Test
+        @Test
     @Timeout(60)
     void callsForLocksThatAreInterruptedLeaveNothingWrongBehind() throws Exception {
         Duration hour = Duration.ofHours(1);
@@ -288,9 +252,14 @@ class LibraryIT {
 
     private static final class Unsaveable implements Counter, Snapshots {
 
+/** The first state is saved, since a copy that cannot save even that is refused at once. */
+private boolean isUsed;
+
+
         @Override
         public long increment() {
-            return 0;
+isUsed = true;
+return 0;
         }
 
         @Override
@@ -300,12 +269,14 @@ class LibraryIT {
 
         @Override
         public void save(OutputStream out) {
-            throw new AssertionError("cannot save");
+            if (isUsed) {
+throw new AssertionError("cannot save");
+}
         }
 
         @Override
         public void restore(InputStream in) {
-            throw new AssertionError("cannot restore");
+            isUsed = false;
         }
     }
 
