@@ -1,7 +1,5 @@
 package io.synod.cli;
 
-import io.synod.cli.log.ConsumersCommand;
-
 import io.synod.cli.cluster.DemoCommand;
 import io.synod.cli.cluster.LogsCommand;
 import io.synod.cli.cluster.MembersCommand;
@@ -19,6 +17,7 @@ import io.synod.cli.load.BenchCommand;
 import io.synod.cli.load.KclientCommand;
 import io.synod.cli.load.LearnerCommand;
 import io.synod.cli.log.BackupCommand;
+import io.synod.cli.log.ConsumersCommand;
 import io.synod.cli.log.ObjectsCommand;
 import io.synod.cli.log.RejoinCommand;
 import io.synod.cli.log.SubmitCommand;
@@ -69,7 +68,8 @@ public final class SynodCommand implements Runnable {
     private static final List<Class<?>> COMMANDS = List.of(DemoCommand.class, UpCommand.class, InitCommand.class,
             StartCommand.class,
             StopCommand.class, RestartCommand.class, StatusCommand.class, MembersCommand.class, UpgradeCommand.class,
-            LogsCommand.class, SubmitCommand.class, TailCommand.class, TrimCommand.class, ConsumersCommand.class, ObjectsCommand.class,
+            LogsCommand.class, SubmitCommand.class, TailCommand.class, TrimCommand.class, ConsumersCommand.class,
+            ObjectsCommand.class,
             RejoinCommand.class,
             RecoverCommand.class, BackupCommand.class, RestoreCommand.class, KeygenCommand.class, BenchCommand.class,
             KclientCommand.class, LearnerCommand.class, SimulatePlaceholder.class, TokenCommand.class, RunCommand.class,

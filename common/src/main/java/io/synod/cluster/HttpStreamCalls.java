@@ -60,7 +60,9 @@ public record HttpStreamCalls(ServiceCalls calls, PeerAddress address) implement
     /** Returns a status with the detail of its problem, for people. */
     public static String refusal(int status, byte[] body) {
         Matcher detail = DETAIL.matcher(new String(body, StandardCharsets.UTF_8));
-        return "it answers " + status + (detail.find() ? ": " + detail.group(1) : "") + (status == HttpURLConnection.HTTP_UNAUTHORIZED ? "; a service shows the token of paxos.security.http-token-file" : "");
+        return "it answers " + status + (detail.find() ? ": " + detail.group(1) : "")
+                + (status == HttpURLConnection.HTTP_UNAUTHORIZED
+                        ? "; a service shows the token of paxos.security.http-token-file" : "");
     }
 
     @Override

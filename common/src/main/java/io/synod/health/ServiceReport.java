@@ -34,11 +34,11 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
     }
 
     /** A consumer is late with so many values before it, or with this share of the retention. */
-private static final long CONSUMER_VALUES_MAX = 100_000;
+    private static final long CONSUMER_VALUES_MAX = 100_000;
 
-private static final int CONSUMER_PERCENT_MAX = 50;
+    private static final int CONSUMER_PERCENT_MAX = 50;
 
-private static final String ACCEPTOR = "/roles/acceptor/";
+    private static final String ACCEPTOR = "/roles/acceptor/";
     private static final String PROPOSER = "/roles/proposer/";
     private static final List<String> LEARNER_RUNS = List.of("STARTING", "CURRENT", "BEHIND");
 
@@ -214,28 +214,29 @@ private static final String ACCEPTOR = "/roles/acceptor/";
     }
 
     /** Returns a sentence, without its full stop, about a consumer that is far behind or near the end of this learner's retention; empty if none is. */
-String lateConsumer() {
-for (int i = 0; !view.text("/log/consumers/" + i + "/name").isEmpty(); i++) {
-String at = "/log/consumers/" + i + "/";
-String called = quoted(view.text(at + "name"));
-long behind = view.number(at + "valuesBehind", -1);
-long percent = Math.round(100 * Double.parseDouble(view.text(at + "retentionUsed")));
-if (!view.flag(at + "retained")) {
-return "The retention of " + name + " has passed " + called;
-}
-if (behind >= CONSUMER_VALUES_MAX || percent >= CONSUMER_PERCENT_MAX) {
-return called + " has " + (behind < 0 ? "many" : String.valueOf(behind)) + " values before it, which take " + percent + " % of the retention of " + name;
-}
-}
-return "";
-}
+    String lateConsumer() {
+        for (int i = 0; !view.text("/log/consumers/" + i + "/name").isEmpty(); i++) {
+            String at = "/log/consumers/" + i + "/";
+            String called = quoted(view.text(at + "name"));
+            long behind = view.number(at + "valuesBehind", -1);
+            long percent = Math.round(100 * Double.parseDouble(view.text(at + "retentionUsed")));
+            if (!view.flag(at + "retained")) {
+                return "The retention of " + name + " has passed " + called;
+            }
+            if (behind >= CONSUMER_VALUES_MAX || percent >= CONSUMER_PERCENT_MAX) {
+                return called + " has " + (behind < 0 ? "many" : String.valueOf(behind))
+                        + " values before it, which take " + percent + " % of the retention of " + name;
+            }
+        }
+        return "";
+    }
 
-/** Returns a consumer's name in quotes. Only a client that breaks the limits can give one a control character, which must not steer a terminal. */
-public static String quoted(String consumer) {
-return "'" + consumer.replaceAll("\\p{Cc}", "?") + "'";
-}
+    /** Returns a consumer's name in quotes. Only a client that breaks the limits can give one a control character, which must not steer a terminal. */
+    public static String quoted(String consumer) {
+        return "'" + consumer.replaceAll("\\p{Cc}", "?") + "'";
+    }
 
-/** Turns the name of a state, such as {@code CATCHING_UP}, into words. */
+    /** Turns the name of a state, such as {@code CATCHING_UP}, into words. */
     public static String inWords(String state) {
         return state.toLowerCase(Locale.ROOT).replace('_', ' ');
     }

@@ -81,11 +81,13 @@ public record Verdict(Level level, String title, String text) {
         }
         List<ServiceReport> lacking =
                 now.services().stream().filter(service -> !shortcoming(service, leader).isEmpty()).toList();
-        String consumer = now.services().stream().map(ServiceReport::lateConsumer).filter(text -> !text.isEmpty()).findFirst().orElse("");
-if (lacking.isEmpty() && !consumer.isEmpty()) {
-return new Verdict(Level.WARN, "A consumer is behind.", consumer + ". Start its reader, or remove it by 'synod consumers delete'.");
-}
-return lacking.isEmpty() ? new Verdict(Level.GOOD, "Healthy.", leader.name() + " leads, " + votes(now) + ".")
+        String consumer = now.services().stream().map(ServiceReport::lateConsumer).filter(text -> !text.isEmpty())
+                .findFirst().orElse("");
+        if (lacking.isEmpty() && !consumer.isEmpty()) {
+            return new Verdict(Level.WARN, "A consumer is behind.",
+                    consumer + ". Start its reader, or remove it by 'synod consumers delete'.");
+        }
+        return lacking.isEmpty() ? new Verdict(Level.GOOD, "Healthy.", leader.name() + " leads, " + votes(now) + ".")
                 : new Verdict(Level.WARN, "Working, not complete.",
                         list(lacking, service -> shortcoming(service, leader)) + "." + advice(now));
     }

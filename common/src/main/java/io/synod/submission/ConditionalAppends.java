@@ -1,9 +1,5 @@
 package io.synod.submission;
 
-import java.util.concurrent.Semaphore;
-
-import java.util.concurrent.TimeUnit;
-
 import io.synod.client.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
@@ -15,7 +11,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -31,14 +29,14 @@ public final class ConditionalAppends {
     private static final byte NO_KEY = 2;
 
     /** No log is restored in so short a time. */
-private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-private static final int EXPLAINING_BYTES_MAX = 64 << 20;
+    private static final int EXPLAINING_BYTES_MAX = 64 << 20;
 
-/** What a thread and a call to a learner take. */
-private static final int EXPLAINING_OVERHEAD_BYTES = 16 << 10;
+    /** What a thread and a call to a learner take. */
+    private static final int EXPLAINING_OVERHEAD_BYTES = 16 << 10;
 
-/** Submits a value with a key, and tells its outcome once. */
+    /** Submits a value with a key, and tells its outcome once. */
     @FunctionalInterface
     public interface Submitter {
         void submit(Bytes value, Bytes key, Consumer<ValueOutcome> outcome) throws InterruptedException;
@@ -53,8 +51,8 @@ private static final int EXPLAINING_OVERHEAD_BYTES = 16 << 10;
     /** The log that is known to have streams; unknown if the submitter had none yet, null until learners have said so. */
     private volatile @Nullable LogId supported;
 
-private final Semaphore explaining = new Semaphore(EXPLAINING_BYTES_MAX);
-private volatile long decidedNanos = System.nanoTime() - FRESH_NANOS;
+    private final Semaphore explaining = new Semaphore(EXPLAINING_BYTES_MAX);
+    private volatile long decidedNanos = System.nanoTime() - FRESH_NANOS;
 
     /**
      * @param presentLog gives the log that the submitter writes to
@@ -119,31 +117,32 @@ private volatile long decidedNanos = System.nanoTime() - FRESH_NANOS;
         try {
             requireStreams();
             if (log.isKnown() && !isPresent(log)) {
-var unused = check(log, append);
+                var unused = check(log, append);
             }
         } catch (StreamCalls.ImpossibleException e) {
             outcome.accept(e.outcome());
             return;
         }
         attempt(append, key, log, System.nanoTime() + deadlineNanos, outcome);
-}
+    }
 
-/** A client that was idle may not have heard that the log was restored, so what it knows counts only while values are decided. */
-private boolean isPresent(LogId log) {
-return log.equals(presentLog.get()) && System.nanoTime() - decidedNanos < FRESH_NANOS;
-}
+    /** A client that was idle may not have heard that the log was restored, so what it knows counts only while values are decided. */
+    private boolean isPresent(LogId log) {
+        return log.equals(presentLog.get()) && System.nanoTime() - decidedNanos < FRESH_NANOS;
+    }
 
-    private void attempt(AtomicAppend append, @Nullable Bytes key, LogId log, long endNanos, Consumer<AppendOutcome> outcome)
+    private void attempt(AtomicAppend append, @Nullable Bytes key, LogId log, long endNanos,
+            Consumer<AppendOutcome> outcome)
             throws InterruptedException {
         Bytes named = key != null ? key : Bytes
                 .wrap(ByteBuffer.allocate(1 + Long.BYTES).put(NO_KEY).putLong(numbers.incrementAndGet()).array());
         submitter.submit(append.toBytes(), named, result -> {
             if (isConflict(result)) {
                 explainSoon(append, key, log, endNanos, outcome);
-} else {
-if (result instanceof ValueOutcome.Decided) {
-decidedNanos = System.nanoTime();
-}
+            } else {
+                if (result instanceof ValueOutcome.Decided) {
+                    decidedNanos = System.nanoTime();
+                }
                 outcome.accept(new AppendOutcome.Submitted(result));
             }
         });
@@ -154,22 +153,25 @@ decidedNanos = System.nanoTime();
     }
 
     /** The submitter has given the append's room back by now, so the appends that wait for an explanation have a bound of their own. */
-private void explainSoon(AtomicAppend append, @Nullable Bytes key, LogId log, long endNanos, Consumer<AppendOutcome> outcome) {
-int bytes = append.values().stream().mapToInt(Bytes::length).sum() + EXPLAINING_OVERHEAD_BYTES;
-if (!explaining.tryAcquire(bytes)) {
-outcome.accept(new AppendOutcome.Impossible(AppendOutcome.Obstacle.UNAVAILABLE, "the append was refused, and too many others wait for a learner to say why"));
-return;
-}
-Thread.ofVirtual().name("synod-conflict").start(() -> {
-try {
-explain(append, key, log, endNanos, outcome);
-} finally {
-explaining.release(bytes);
-}
-});
-}
+    private void explainSoon(AtomicAppend append, @Nullable Bytes key, LogId log, long endNanos,
+            Consumer<AppendOutcome> outcome) {
+        int bytes = append.values().stream().mapToInt(Bytes::length).sum() + EXPLAINING_OVERHEAD_BYTES;
+        if (!explaining.tryAcquire(bytes)) {
+            outcome.accept(new AppendOutcome.Impossible(AppendOutcome.Obstacle.UNAVAILABLE,
+                    "the append was refused, and too many others wait for a learner to say why"));
+            return;
+        }
+        Thread.ofVirtual().name("synod-conflict").start(() -> {
+            try {
+                explain(append, key, log, endNanos, outcome);
+            } finally {
+                explaining.release(bytes);
+            }
+        });
+    }
 
-private void explain(AtomicAppend append, @Nullable Bytes key, LogId log, long endNanos, Consumer<AppendOutcome> outcome) {
+    private void explain(AtomicAppend append, @Nullable Bytes key, LogId log, long endNanos,
+            Consumer<AppendOutcome> outcome) {
         try {
             AppendFindings findings = check(log, append);
             List<AppendOutcome.Conflict> conflicts = conflictsOf(append, findings);

@@ -23,17 +23,17 @@ public final class LogConsumer<T> implements AutoCloseable {
     private static final long IDLE_INSTANCES = 64;
 
     /** After this time it moves anyway, so that retention by age does not pass it on a quiet log. */
-private static final long IDLE_NANOS = TimeUnit.HOURS.toNanos(1);
+    private static final long IDLE_NANOS = TimeUnit.HOURS.toNanos(1);
 
-private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
 
-private final Log<T> log;
+    private final Log<T> log;
     private final String name;
     private final List<String> streams;
     private volatile @Nullable LogReader<T> reader;
     private volatile boolean closed;
     private @Nullable Position stored;
-private long storedNanos = System.nanoTime();
+    private long storedNanos = System.nanoTime();
 
     LogConsumer(Log<T> log, String name, List<String> streams) {
         this.log = log;
@@ -94,10 +94,10 @@ private long storedNanos = System.nanoTime();
                 StreamEntry<T> entry = open.pollEntry(WAIT);
                 if (entry != null) {
                     Handling handling = handle(entry, step);
-if (handling == Handling.GIVEN_UP) {
-break;
-}
-handled = handling == Handling.APPENDED ? null : entry.position().next();
+                    if (handling == Handling.GIVEN_UP) {
+                        break;
+                    }
+                    handled = handling == Handling.APPENDED ? null : entry.position().next();
                 }
                 if (System.nanoTime() - movedNanos > MOVE_NANOS) {
                     movedNanos = System.nanoTime();
@@ -116,33 +116,34 @@ handled = handling == Handling.APPENDED ? null : entry.position().next();
     }
 
     /** What became of a value. An append has moved the consumer itself. */
-private enum Handling {
-PASSED, APPENDED, GIVEN_UP
-}
+    private enum Handling {
+        PASSED, APPENDED, GIVEN_UP
+    }
 
-private Handling handle(StreamEntry<T> entry,
+    private Handling handle(StreamEntry<T> entry,
             Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> step) {
-        for (long pauseNanos = 0; ; pauseNanos = Math.min(WAIT.toNanos(), 2 * pauseNanos + PAUSE_NANOS_MIN)) {
-Append<? extends T> append = step.apply(entry);
-if (append == null) {
-return Handling.PASSED;
-}
-if (move(append, entry.position().next())) {
-return Handling.APPENDED;
-}
-if (closed || Thread.currentThread().isInterrupted()) {
-return Handling.GIVEN_UP;
-}
-// Each attempt is in the log, and a step's condition may fail for good.
-LockSupport.parkNanos(pauseNanos);
-}
-}
+        for (long pauseNanos = 0;; pauseNanos = Math.min(WAIT.toNanos(), 2 * pauseNanos + PAUSE_NANOS_MIN)) {
+            Append<? extends T> append = step.apply(entry);
+            if (append == null) {
+                return Handling.PASSED;
+            }
+            if (move(append, entry.position().next())) {
+                return Handling.APPENDED;
+            }
+            if (closed || Thread.currentThread().isInterrupted()) {
+                return Handling.GIVEN_UP;
+            }
+            // Each attempt is in the log, and a step's condition may fail for good.
+            LockSupport.parkNanos(pauseNanos);
+        }
+    }
 
-private void store(boolean hasHandled, @Nullable Position reached) {
+    private void store(boolean hasHandled, @Nullable Position reached) {
         Position before = stored;
         if (reached != null
-                && (hasHandled || before == null || reached.instance() - before.instance() > IDLE_INSTANCES || System.nanoTime() - storedNanos > IDLE_NANOS)) {
-storedNanos = System.nanoTime();
+                && (hasHandled || before == null || reached.instance() - before.instance() > IDLE_INSTANCES
+                        || System.nanoTime() - storedNanos > IDLE_NANOS)) {
+            storedNanos = System.nanoTime();
             var unused = move(Append.empty(), reached);
         }
     }

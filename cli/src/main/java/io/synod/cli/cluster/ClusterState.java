@@ -1,7 +1,5 @@
 package io.synod.cli.cluster;
 
-import tools.jackson.databind.node.MissingNode;
-
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Roster;
@@ -23,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * What the processes of a cluster say of themselves at a moment.
@@ -142,7 +141,7 @@ record ClusterState(List<ServiceState> services, Quorums quorums, List<ServiceNa
     List<String> notes() {
         List<String> notes = new ArrayList<>(new ClusterNotes(services).lines());
         notes.addAll(consumers());
-boolean elsewhere = services.stream().allMatch(ServiceState::isElsewhere);
+        boolean elsewhere = services.stream().allMatch(ServiceState::isElsewhere);
         for (ServiceName service : former) {
             String named = service.type() + " " + service.id();
             notes.add(service + " is no member of the cluster: "
@@ -153,15 +152,19 @@ boolean elsewhere = services.stream().allMatch(ServiceState::isElsewhere);
     }
 
     /** Returns a sentence about the consumers that are furthest behind, as the most advanced learner has them; none without consumers. */
-private List<String> consumers() {
-JsonNode log = services.stream().max(Comparator.comparingLong(ServiceState::delivered)).map(service -> service.view().path("log")).orElse(MissingNode.getInstance());
-List<String> first = log.path("consumers").valueStream().limit(3)
-.map(one -> ServiceReport.quoted(one.path("name").asString()) + " " + one.path("valuesBehind").asString("?")).toList();
-int others = log.path("consumerCount").asInt(0) - first.size();
-return first.isEmpty() ? List.of() : List.of("Values before consumers: " + String.join(", ", first) + (others > 0 ? "; 'synod consumers' lists " + others + " more" : ""));
-}
+    private List<String> consumers() {
+        JsonNode log = services.stream().max(Comparator.comparingLong(ServiceState::delivered))
+                .map(service -> service.view().path("log")).orElse(MissingNode.getInstance());
+        List<String> first = log.path("consumers").valueStream().limit(3)
+                .map(one -> ServiceReport.quoted(one.path("name").asString()) + " "
+                        + one.path("valuesBehind").asString("?"))
+                .toList();
+        int others = log.path("consumerCount").asInt(0) - first.size();
+        return first.isEmpty() ? List.of() : List.of("Values before consumers: " + String.join(", ", first)
+                + (others > 0 ? "; 'synod consumers' lists " + others + " more" : ""));
+    }
 
-/** Prints a line for each process, and below the table what is wrong with any. */
+    /** Prints a line for each process, and below the table what is wrong with any. */
     void print(PrintWriter out) {
         ClusterReport report = report();
         TextTable table = new TextTable("ROLE", "ID", "PID", "STATE", "LEADER", "INSTANCE", "STORED", "TRIMMED", "LAG");

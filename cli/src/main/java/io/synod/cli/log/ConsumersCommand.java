@@ -1,139 +1,148 @@
 package io.synod.cli.log;
 
-import io.synod.protocol.Bytes;
-import java.util.concurrent.Callable;
-import io.synod.cluster.ClusterFile;
 import io.synod.cli.shared.ClusterOption;
-import picocli.CommandLine.Command;
 import io.synod.cli.shared.CommandFailure;
-import picocli.CommandLine.Model.CommandSpec;
-import java.time.Duration;
 import io.synod.cli.shared.ExitStatus;
-import java.net.HttpURLConnection;
-import java.io.IOException;
-import tools.jackson.databind.JsonNode;
-import java.util.Locale;
-import picocli.CommandLine.Mixin;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 import io.synod.cli.shared.OutputFormat;
-import picocli.CommandLine.Parameters;
-import io.synod.protocol.stream.Place;
-import java.io.PrintWriter;
 import io.synod.cli.shared.Rest;
-import picocli.CommandLine.Spec;
-import java.nio.charset.StandardCharsets;
 import io.synod.cli.shared.TextTable;
+import io.synod.cluster.ClusterFile;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.stream.Place;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.HttpURLConnection;
 import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** {@code synod consumers}: lists the named positions of the log, and sets or deletes one. */
 @Command(
-name = "consumers",
-description = {
-"Lists the consumers: where each reads on, how many values of all streams follow, and how much of the retention those take.",
-"set NAME POSITION creates or moves one; the position may be earliest or latest. delete NAME removes one.",
-"A reader that runs under the name is refused at its next move."
-})
+        name = "consumers",
+        description = {
+                "Lists the consumers: where each reads on, how many values of all streams follow, and how much of the retention those take.",
+                "set NAME POSITION creates or moves one; the position may be earliest or latest. delete NAME removes one.",
+                "A reader that runs under the name is refused at its next move."
+        })
 public final class ConsumersCommand implements Callable<Integer> {
 
-private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
 
-/** What is done. */
-enum Action {
-LIST, SET, DELETE
-}
+    /** What is done. */
+    enum Action {
+        LIST, SET, DELETE
+    }
 
-@Spec
-@SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-private CommandSpec spec;
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
+    private CommandSpec spec;
 
-@Mixin
-private ClusterOption cluster = new ClusterOption();
+    @Mixin
+    private ClusterOption cluster = new ClusterOption();
 
-@Parameters(index = "0", arity = "0..1", paramLabel = "list|set|delete", description = "What to do. Default: list.")
-private Action action = Action.LIST;
+    @Parameters(index = "0", arity = "0..1", paramLabel = "list|set|delete", description = "What to do. Default: list.")
+    private Action action = Action.LIST;
 
-@Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The consumer.")
-private @Nullable String name;
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The consumer.")
+    private @Nullable String name;
 
-@Parameters(index = "2", arity = "0..1", paramLabel = "POSITION", description = "Where it reads on: 42:7, earliest, latest, or a time.")
-private @Nullable String position;
+    @Parameters(index = "2", arity = "0..1", paramLabel = "POSITION",
+            description = "Where it reads on: 42:7, earliest, latest, or a time.")
+    private @Nullable String position;
 
-@Option(names = "--format", paramLabel = "text|json", defaultValue = "text", description = "How to print the list. Default: text.")
-private OutputFormat format = OutputFormat.TEXT;
+    @Option(names = "--format", paramLabel = "text|json", defaultValue = "text",
+            description = "How to print the list. Default: text.")
+    private OutputFormat format = OutputFormat.TEXT;
 
-@Override
-public Integer call() throws InterruptedException {
-if ((name == null) != (action == Action.LIST) || (position == null) == (action == Action.SET)) {
-throw new CommandFailure(ExitStatus.USAGE, "consumers " + action.name().toLowerCase(Locale.ROOT) + " takes "
-+ (action == Action.LIST ? "no name" : action == Action.SET ? "NAME and POSITION" : "one NAME"));
-}
-PrintWriter out = spec.commandLine().getOut();
-String consumer = name;
-if (consumer == null) {
-print(get(cluster.read(), "/api/consumers"), out);
-} else {
-out.println(change(consumer));
-}
-out.flush();
-return ExitStatus.OK.code();
-}
+    @Override
+    public Integer call() throws InterruptedException {
+        if ((name == null) != (action == Action.LIST) || (position == null) == (action == Action.SET)) {
+            throw new CommandFailure(ExitStatus.USAGE, "consumers " + action.name().toLowerCase(Locale.ROOT) + " takes "
+                    + (action == Action.LIST ? "no name" : action == Action.SET ? "NAME and POSITION" : "one NAME"));
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        String consumer = name;
+        if (consumer == null) {
+            print(get(cluster.read(), "/api/consumers"), out);
+        } else {
+            out.println(change(consumer));
+        }
+        out.flush();
+        return ExitStatus.OK.code();
+    }
 
-private JsonNode get(ClusterFile file, String path) {
-Rest learner = new Rest(cluster.roster(file).learner(null), cluster.calls(file));
-try {
-Rest.Answer answer = learner.get(path, ANSWER_MAX);
-if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-throw new CommandFailure(ExitStatus.REFUSED, learner.name() + " is of a version without consumers: upgrade all servers");
-}
-if (!answer.isOk()) {
-throw new CommandFailure(answer.status() == HttpURLConnection.HTTP_GONE ? ExitStatus.GONE : TrimCommand.status(answer.status()), answer.problem());
-}
-return answer.body();
-} catch (IOException e) {
-throw learner.unreachable(e);
-}
-}
+    private JsonNode get(ClusterFile file, String path) {
+        Rest learner = new Rest(cluster.roster(file).learner(null), cluster.calls(file));
+        try {
+            Rest.Answer answer = learner.get(path, ANSWER_MAX);
+            if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+                throw new CommandFailure(ExitStatus.REFUSED,
+                        learner.name() + " is of a version without consumers: upgrade all servers");
+            }
+            if (!answer.isOk()) {
+                throw new CommandFailure(answer.status() == HttpURLConnection.HTTP_GONE ? ExitStatus.GONE
+                        : TrimCommand.status(answer.status()), answer.problem());
+            }
+            return answer.body();
+        } catch (IOException e) {
+            throw learner.unreachable(e);
+        }
+    }
 
-private String change(String consumer) throws InterruptedException {
-ClusterFile file = cluster.readForDatagrams(spec.commandLine().getErr());
-Place to = position == null ? Place.NOWHERE : placeOf(position, file);
-try (StreamClient client = new StreamClient(file, cluster.calls(file), file.clientSettings())) {
-Place from = client.positionOf(consumer);
-if (from.isNowhere() && to.isNowhere()) {
-throw new CommandFailure(ExitStatus.REFUSED, "there is no consumer '" + consumer + "'");
-}
-client.move(consumer, from, to);
-return "'" + consumer + "' " + (to.isNowhere() ? "is deleted" : "reads on at " + to) + (from.isNowhere() ? "" : "; it was at " + from);
-}
-}
+    private String change(String consumer) throws InterruptedException {
+        ClusterFile file = cluster.readForDatagrams(spec.commandLine().getErr());
+        Place to = position == null ? Place.NOWHERE : placeOf(position, file);
+        try (StreamClient client = new StreamClient(file, cluster.calls(file), file.clientSettings())) {
+            Place from = client.positionOf(consumer);
+            if (from.isNowhere() && to.isNowhere()) {
+                throw new CommandFailure(ExitStatus.REFUSED, "there is no consumer '" + consumer + "'");
+            }
+            client.move(consumer, from, to);
+            return "'" + consumer + "' " + (to.isNowhere() ? "is deleted" : "reads on at " + to)
+                    + (from.isNowhere() ? "" : "; it was at " + from);
+        }
+    }
 
-/** A learner resolves the words and the time, and refuses what it has not retained. */
-private Place placeOf(String text, ClusterFile file) {
-JsonNode page = get(file, "/api/values?limit=1&from=" + URLEncoder.encode(text, StandardCharsets.UTF_8));
-long end = page.path("lastInstance").asLong() + 1;
-if (!text.matches("\\d+(:\\d+)?")) {
-return new Place(page.at("/values/0/instance").asLong(end), 0);
-}
-Place place = StreamClient.place("POSITION", text);
-if (place.instance() > end) {
-throw new CommandFailure(ExitStatus.REFUSED, "POSITION is " + place + ", and the log ends before instance " + end);
-}
-return place;
-}
+    /** A learner resolves the words and the time, and refuses what it has not retained. */
+    private Place placeOf(String text, ClusterFile file) {
+        JsonNode page = get(file, "/api/values?limit=1&from=" + URLEncoder.encode(text, StandardCharsets.UTF_8));
+        long end = page.path("lastInstance").asLong() + 1;
+        if (!text.matches("\\d+(:\\d+)?")) {
+            return new Place(page.at("/values/0/instance").asLong(end), 0);
+        }
+        Place place = StreamClient.place("POSITION", text);
+        if (place.instance() > end) {
+            throw new CommandFailure(ExitStatus.REFUSED,
+                    "POSITION is " + place + ", and the log ends before instance " + end);
+        }
+        return place;
+    }
 
-private void print(JsonNode listing, PrintWriter out) {
-if (format == OutputFormat.JSON) {
-out.println(ControlCharacters.escapeJson(listing.toString()));
-} else if (listing.path("consumers").isEmpty()) {
-out.println("the log has no consumer");
-} else {
-TextTable table = new TextTable("CONSUMER", "POSITION", "BEHIND", "RETENTION", "MOVED");
-listing.path("consumers").forEach(one -> table.row(ControlCharacters.escape(Bytes.ofUtf8(one.path("name").asString())).utf8(), one.path("position").asString(),
-one.path("valuesBehind").isNumber() ? one.path("valuesBehind").asLong() : "?",
-one.path("retained").asBoolean() ? Math.round(100 * one.path("retentionUsed").asDouble()) + "%" : "passed",
-one.path("movedAt").isString() ? one.path("movedAt").asString() : "-"));
-table.print(out);
-}
-}
+    private void print(JsonNode listing, PrintWriter out) {
+        if (format == OutputFormat.JSON) {
+            out.println(ControlCharacters.escapeJson(listing.toString()));
+        } else if (listing.path("consumers").isEmpty()) {
+            out.println("the log has no consumer");
+        } else {
+            TextTable table = new TextTable("CONSUMER", "POSITION", "BEHIND", "RETENTION", "MOVED");
+            listing.path("consumers").forEach(
+                    one -> table.row(ControlCharacters.escape(Bytes.ofUtf8(one.path("name").asString())).utf8(),
+                            one.path("position").asString(),
+                            one.path("valuesBehind").isNumber() ? one.path("valuesBehind").asLong() : "?",
+                            one.path("retained").asBoolean()
+                                    ? Math.round(100 * one.path("retentionUsed").asDouble()) + "%" : "passed",
+                            one.path("movedAt").isString() ? one.path("movedAt").asString() : "-"));
+            table.print(out);
+        }
+    }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class LearnerFeed implements AutoCloseable {
 
     private final ServiceCalls calls;
-private final List<String> streams;
+    private final List<String> streams;
     /** The learners that have failed at {@link #failedAt}. None is tried twice at one position. */
     private final Set<PeerAddress> failed = new HashSet<>();
     private String failedAt = "";
@@ -29,15 +29,15 @@ private final List<String> streams;
     /**
      * @param from where to begin, as {@code --from} says it
      * @param streams names and prefixes; none for all values
-* @param cluster leads to the other learners; null to stay with this one
+    * @param cluster leads to the other learners; null to stay with this one
      */
     LearnerFeed(Rest learner, ServiceCalls calls, String from, List<String> streams, @Nullable ClusterFile cluster) {
-this.streams = streams;
+        this.streams = streams;
         this.learner = learner;
         this.calls = calls;
         this.cluster = cluster;
         this.feed = LogFeed.at(only(learner), null, from);
-feed.filter(streams);
+        feed.filter(streams);
     }
 
     private Learners only(Rest one) {
@@ -76,8 +76,8 @@ feed.filter(streams);
         successor = null;
         feed.close();
         // With the log's id the successor refuses a position of another log.
-feed = LogFeed.inLog(only(learner), feed.log(), feed.from());
-feed.filter(streams);
+        feed = LogFeed.inLog(only(learner), feed.log(), feed.from());
+        feed.filter(streams);
     }
 
     @Override

@@ -1,19 +1,17 @@
 package io.synod.cli.log;
 
-import io.synod.protocol.stream.LabeledValue;
-import io.synod.protocol.stream.Labels;
-import io.synod.internal.read.LogPages;
-import org.jspecify.annotations.Nullable;
-import io.synod.protocol.stream.Place;
-
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Rest;
 import io.synod.internal.Failure;
 import io.synod.internal.read.Disconnection;
 import io.synod.internal.read.LogFeed;
+import io.synod.internal.read.LogPages;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.stream.LabeledValue;
+import io.synod.protocol.stream.Labels;
+import io.synod.protocol.stream.Place;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -22,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -46,13 +45,13 @@ final class LogPrinter implements LogFeed.Consumer {
     record Options(boolean follow, long limit, ValueFormat format) {}
 
     /** Is told how far the log is printed. */
-@FunctionalInterface
-interface Progress {
-/** @param printed whether values were printed since the last call */
-void reached(Place next, boolean printed) throws InterruptedException;
-}
+    @FunctionalInterface
+    interface Progress {
+        /** @param printed whether values were printed since the last call */
+        void reached(Place next, boolean printed) throws InterruptedException;
+    }
 
-private final LearnerFeed source;
+    private final LearnerFeed source;
     private final Options options;
     private final PositionWriter lines;
     private final PrintWriter err;
@@ -60,17 +59,17 @@ private final LearnerFeed source;
     private SessionId session = new SessionId(0, 0);
     private long number;
     private long millis;
-private Labels labels = Labels.NONE;
+    private Labels labels = Labels.NONE;
 
-/** The values of an append share a session and a number. These are those of the last value that was printed, since the limit splits no append. */
-private @Nullable SessionId printedSession;
+    /** The values of an append share a session and a number. These are those of the last value that was printed, since the limit splits no append. */
+    private @Nullable SessionId printedSession;
 
-private long printedNumber;
+    private long printedNumber;
 
-/** Follows the last value that was printed; null if none was since the progress was told. */
-private @Nullable Place printed;
+    /** Follows the last value that was printed; null if none was since the progress was told. */
+    private @Nullable Place printed;
 
-private boolean atEnd;
+    private boolean atEnd;
     private boolean answered;
     /** Counts the connections that ended since the learner last sent something, and for which the learner gave no reason. */
     private int breaks;
@@ -108,35 +107,37 @@ private boolean atEnd;
     }
 
     /** Prints the newest values, the newest first. */
-void runBackwards(LogPages pages) throws IOException, InterruptedException {
-try {
-if (left > 0 && !pages.readBackwards(() -> left, this).isComplete()) {
-tellIncomplete();
-}
-lines.flush();
-} catch (UncheckedIOException e) {
-throw e.getCause();
-} catch (Failure e) {
-throw new CommandFailure(e instanceof Failure.LogGone ? ExitStatus.GONE : ExitStatus.FAILED, source.learner().name() + ": " + e.getMessage(), e);
-}
-}
+    void runBackwards(LogPages pages) throws IOException, InterruptedException {
+        try {
+            if (left > 0 && !pages.readBackwards(() -> left, this).isComplete()) {
+                tellIncomplete();
+            }
+            lines.flush();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        } catch (Failure e) {
+            throw new CommandFailure(e instanceof Failure.LogGone ? ExitStatus.GONE : ExitStatus.FAILED,
+                    source.learner().name() + ": " + e.getMessage(), e);
+        }
+    }
 
-/** Says so if retention has dropped the log's beginning, since a part of a stream must not be taken for the whole (rule T10). */
-void tellIfIncomplete() {
-try {
-if (source.learner().get("/api/values?from=latest", ANSWER_MAX).body().path("firstInstance").asLong(1) > 1) {
-tellIncomplete();
-}
-} catch (IOException e) {
-throw source.learner().unreachable(e);
-}
-}
+    /** Says so if retention has dropped the log's beginning, since a part of a stream must not be taken for the whole (rule T10). */
+    void tellIfIncomplete() {
+        try {
+            if (source.learner().get("/api/values?from=latest", ANSWER_MAX).body().path("firstInstance").asLong(1)
+                    > 1) {
+                tellIncomplete();
+            }
+        } catch (IOException e) {
+            throw source.learner().unreachable(e);
+        }
+    }
 
-private void tellIncomplete() {
-tell("has dropped the beginning of the log, so earlier values may be missing");
-}
+    private void tellIncomplete() {
+        tell("has dropped the beginning of the log, so earlier values may be missing");
+    }
 
-private void print(Progress progress) throws IOException, InterruptedException {
+    private void print(Progress progress) throws IOException, InterruptedException {
         try {
             while (left > 0 && (options.follow || !atEnd)) {
                 if (source.feed().read(WAIT_NANOS, this)) {
@@ -145,11 +146,11 @@ private void print(Progress progress) throws IOException, InterruptedException {
                     told = told.startsWith(PAUSED) ? told : "";
                     lines.flush();
                 }
-Place next = left == 0 ? printed : source.feed().next();
-if (next != null) {
-progress.reached(next, printed != null);
-}
-printed = null;
+                Place next = left == 0 ? printed : source.feed().next();
+                if (next != null) {
+                    progress.reached(next, printed != null);
+                }
+                printed = null;
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -171,36 +172,36 @@ printed = null;
 
     @Override
     public void time(long ofInstance) {
-millis = ofInstance;
-}
+        millis = ofInstance;
+    }
 
-@Override
-public void labeled(long instance, int index, LabeledValue value) {
-labels = value.labels();
-print(instance, index, value.value());
-labels = Labels.NONE;
-}
+    @Override
+    public void labeled(long instance, int index, LabeledValue value) {
+        labels = value.labels();
+        print(instance, index, value.value());
+        labels = Labels.NONE;
+    }
 
-@Override
-public void value(long instance, int index, ByteBuffer bytes) {
-print(instance, index, Bytes.read(bytes, bytes.remaining()));
-}
+    @Override
+    public void value(long instance, int index, ByteBuffer bytes) {
+        print(instance, index, Bytes.read(bytes, bytes.remaining()));
+    }
 
-private void print(long instance, int index, Bytes value) {
-if (left == 0 && (number != printedNumber || !session.equals(printedSession))) {
-number++;
-return;
-}
-left = Math.max(0, left - 1);
-printedSession = session;
-printedNumber = number;
-printed = new Place(instance, index + 1);
-told = "";
+    private void print(long instance, int index, Bytes value) {
+        if (left == 0 && (number != printedNumber || !session.equals(printedSession))) {
+            number++;
+            return;
+        }
+        left = Math.max(0, left - 1);
+        printedSession = session;
+        printedNumber = number;
+        printed = new Place(instance, index + 1);
+        told = "";
         try {
             switch (options.format) {
                 case TEXT -> lines.write(instance, index, value);
                 case LONG -> lines.writeLong(instance, index, value, millis, labels);
-case JSON -> lines.writeJson(instance, index, session, number, value, millis, labels);
+                case JSON -> lines.writeJson(instance, index, session, number, value, millis, labels);
                 case RAW -> lines.writeLine(value);
             }
         } catch (IOException e) {

@@ -1,15 +1,14 @@
 package io.synod.cli.log;
 
-import java.io.ByteArrayOutputStream;
-import java.time.Instant;
-import io.synod.protocol.stream.Labels;
-
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.stream.Labels;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Base64;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -45,7 +44,8 @@ final class PositionWriter {
     }
 
     /** Writes a line with the object that {@code GET /api/values} has for the value. */
-    void writeJson(long instance, int index, SessionId session, long number, Bytes value, long millis, Labels labels) throws IOException {
+    void writeJson(long instance, int index, SessionId session, long number, Bytes value, long millis, Labels labels)
+            throws IOException {
         ObjectNode json = JsonNodeFactory.instance.objectNode()
                 .put("instance", instance).put("index", index).put("session", session.toString()).put("number", number);
         try {
@@ -54,27 +54,28 @@ final class PositionWriter {
             json.put("value", Base64.getEncoder().encodeToString(value.toByteArray())).put("encoding", "base64");
         }
         if (millis != 0) {
-json.put("time", Instant.ofEpochMilli(millis).toString());
-}
-if (!labels.streams().isEmpty()) {
-labels.streams().forEach(json.putArray("streams")::add);
-}
-if (!labels.headers().isEmpty()) {
-labels.headers().forEach(json.putObject("headers")::put);
-}
-writeLine(Bytes.ofUtf8(ControlCharacters.escapeJson(json.toString())));
+            json.put("time", Instant.ofEpochMilli(millis).toString());
+        }
+        if (!labels.streams().isEmpty()) {
+            labels.streams().forEach(json.putArray("streams")::add);
+        }
+        if (!labels.headers().isEmpty()) {
+            labels.headers().forEach(json.putObject("headers")::put);
+        }
+        writeLine(Bytes.ofUtf8(ControlCharacters.escapeJson(json.toString())));
     }
 
-/** Writes a line with five columns. The headers are a JSON object, so that none of them has a tab. */
-void writeLong(long instance, int index, Bytes value, long millis, Labels labels) throws IOException {
-ObjectNode headers = JsonNodeFactory.instance.objectNode();
-labels.headers().forEach(headers::put);
-ByteArrayOutputStream line = new ByteArrayOutputStream();
-line.writeBytes(((millis == 0 ? "-" : Instant.ofEpochMilli(millis).toString()) + "\t" + (labels.streams().isEmpty() ? "-" : String.join(",", labels.streams())) + "\t"
-+ (headers.isEmpty() ? "-" : headers.toString()) + "\t").getBytes(StandardCharsets.UTF_8));
-line.writeBytes(value.toByteArray());
-write(instance, index, Bytes.wrap(line.toByteArray()));
-}
+    /** Writes a line with five columns. The headers are a JSON object, so that none of them has a tab. */
+    void writeLong(long instance, int index, Bytes value, long millis, Labels labels) throws IOException {
+        ObjectNode headers = JsonNodeFactory.instance.objectNode();
+        labels.headers().forEach(headers::put);
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        line.writeBytes(((millis == 0 ? "-" : Instant.ofEpochMilli(millis).toString()) + "\t"
+                + (labels.streams().isEmpty() ? "-" : String.join(",", labels.streams())) + "\t"
+                + (headers.isEmpty() ? "-" : headers.toString()) + "\t").getBytes(StandardCharsets.UTF_8));
+        line.writeBytes(value.toByteArray());
+        write(instance, index, Bytes.wrap(line.toByteArray()));
+    }
 
     /** Writes bytes and a line feed. */
     synchronized void writeLine(Bytes value) throws IOException {

@@ -1,115 +1,121 @@
 package io.synod.cli.log;
 
-import io.synod.submission.AppendOutcome;
-import io.synod.internal.append.Appender;
-import java.util.concurrent.ArrayBlockingQueue;
-import io.synod.protocol.stream.AtomicAppend;
-import java.util.concurrent.BlockingQueue;
-import io.synod.protocol.Bytes;
-import io.synod.internal.append.Callbacks;
-import io.synod.cluster.ClientNode;
-import io.synod.client.ClientSettings;
-import io.synod.cluster.ClusterFile;
-import java.util.stream.Collectors;
 import io.synod.cli.shared.CommandFailure;
-import io.synod.submission.ConditionalAppends;
 import io.synod.cli.shared.ExitStatus;
-import io.synod.internal.Failure;
-import io.synod.internal.read.Learners;
-import java.util.List;
-import io.synod.protocol.LogId;
-import java.util.Objects;
-import io.synod.protocol.stream.Place;
+import io.synod.client.ClientSettings;
+import io.synod.cluster.ClientNode;
+import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ServiceCalls;
+import io.synod.internal.Failure;
+import io.synod.internal.append.Appender;
+import io.synod.internal.append.Callbacks;
+import io.synod.internal.read.Learners;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Place;
+import io.synod.submission.AppendOutcome;
+import io.synod.submission.ConditionalAppends;
 import io.synod.submission.StreamCalls;
-import java.util.function.Supplier;
 import io.synod.submission.ValueOutcome;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Submits appends and moves consumers for a command. What does not succeed is a {@link CommandFailure}. One thread uses it. */
 final class StreamClient implements AutoCloseable {
 
-private final Callbacks callbacks = new Callbacks();
-private final Appender appender;
-private final ConditionalAppends appends;
+    private final Callbacks callbacks = new Callbacks();
+    private final Appender appender;
+    private final ConditionalAppends appends;
 
-StreamClient(ClusterFile file, ServiceCalls calls, ClientSettings settings) {
-try {
-appender = Appender.start(role -> ClientNode.of(file, role), settings, callbacks, true);
-} catch (Failure e) {
-callbacks.close();
-throw new CommandFailure(ExitStatus.FAILED, String.valueOf(e.getMessage()), e);
-}
-appends = appender.appends(Learners.of(file, calls)::streamCalls);
-}
+    StreamClient(ClusterFile file, ServiceCalls calls, ClientSettings settings) {
+        try {
+            appender = Appender.start(role -> ClientNode.of(file, role), settings, callbacks, true);
+        } catch (Failure e) {
+            callbacks.close();
+            throw new CommandFailure(ExitStatus.FAILED, String.valueOf(e.getMessage()), e);
+        }
+        appends = appender.appends(Learners.of(file, calls)::streamCalls);
+    }
 
-/** Returns where the append stands in the log. */
-ValueOutcome.Decided append(AtomicAppend append) throws InterruptedException {
-BlockingQueue<AppendOutcome> outcome = new ArrayBlockingQueue<>(1);
-appends.submit(append, null, LogId.UNKNOWN, outcome::add);
-return switch (outcome.take()) {
-case AppendOutcome.Submitted(ValueOutcome.Decided decided) -> decided;
-case AppendOutcome.Submitted(ValueOutcome other) -> throw new CommandFailure(other instanceof ValueOutcome.Refused ? ExitStatus.REFUSED : ExitStatus.UNKNOWN,
-String.valueOf(Objects.requireNonNull(Failure.of(other)).getMessage()));
-case AppendOutcome.Impossible impossible -> throw failure(impossible);
-case AppendOutcome.Conflicting conflicting -> throw new CommandFailure(ExitStatus.REFUSED,
-"nothing was written: " + conflicting.conflicts().stream().map(StreamClient::describe).collect(Collectors.joining("; ")));
-};
-}
+    /** Returns where the append stands in the log. */
+    ValueOutcome.Decided append(AtomicAppend append) throws InterruptedException {
+        BlockingQueue<AppendOutcome> outcome = new ArrayBlockingQueue<>(1);
+        appends.submit(append, null, LogId.UNKNOWN, outcome::add);
+        return switch (outcome.take()) {
+            case AppendOutcome.Submitted(ValueOutcome.Decided decided) -> decided;
+            case AppendOutcome.Submitted(ValueOutcome other) -> throw new CommandFailure(
+                    other instanceof ValueOutcome.Refused ? ExitStatus.REFUSED : ExitStatus.UNKNOWN,
+                    String.valueOf(Objects.requireNonNull(Failure.of(other)).getMessage()));
+            case AppendOutcome.Impossible impossible -> throw failure(impossible);
+            case AppendOutcome.Conflicting conflicting -> throw new CommandFailure(ExitStatus.REFUSED,
+                    "nothing was written: " + conflicting.conflicts().stream().map(StreamClient::describe)
+                            .collect(Collectors.joining("; ")));
+        };
+    }
 
-private static String describe(AppendOutcome.Conflict conflict) {
-if (!conflict.isOfConsumer()) {
-return "the stream '" + conflict.name() + "' has a value at " + conflict.actual();
-}
-return "another has " + (conflict.actual().isNowhere() ? "deleted the consumer '" + conflict.name() + "'" : "moved the consumer '" + conflict.name() + "' to " + conflict.actual());
-}
+    private static String describe(AppendOutcome.Conflict conflict) {
+        if (!conflict.isOfConsumer()) {
+            return "the stream '" + conflict.name() + "' has a value at " + conflict.actual();
+        }
+        return "another has " + (conflict.actual().isNowhere() ? "deleted the consumer '" + conflict.name() + "'"
+                : "moved the consumer '" + conflict.name() + "' to " + conflict.actual());
+    }
 
-static CommandFailure failure(AppendOutcome.Impossible impossible) {
-return new CommandFailure(switch (impossible.obstacle()) {
-case GONE -> ExitStatus.GONE;
-case UNAVAILABLE -> ExitStatus.UNREACHABLE;
-case NOT_UPGRADED, OTHER_LOG, TOO_MANY_CONSUMERS -> ExitStatus.REFUSED;
-}, impossible.message());
-}
+    static CommandFailure failure(AppendOutcome.Impossible impossible) {
+        return new CommandFailure(switch (impossible.obstacle()) {
+            case GONE -> ExitStatus.GONE;
+            case UNAVAILABLE -> ExitStatus.UNREACHABLE;
+            case NOT_UPGRADED, OTHER_LOG, TOO_MANY_CONSUMERS -> ExitStatus.REFUSED;
+        }, impossible.message());
+    }
 
-/** Returns where a consumer is; {@link Place#NOWHERE} if there is none of that name. */
-Place positionOf(String consumer) throws InterruptedException {
-try {
-appends.requireStreams();
-return appends.check(LogId.UNKNOWN, moving(consumer, Place.NOWHERE, Place.NOWHERE)).consumers().getFirst();
-} catch (StreamCalls.ImpossibleException e) {
-throw failure(e.outcome());
-}
-}
+    /** Returns where a consumer is; {@link Place#NOWHERE} if there is none of that name. */
+    Place positionOf(String consumer) throws InterruptedException {
+        try {
+            appends.requireStreams();
+            return appends.check(LogId.UNKNOWN, moving(consumer, Place.NOWHERE, Place.NOWHERE)).consumers().getFirst();
+        } catch (StreamCalls.ImpossibleException e) {
+            throw failure(e.outcome());
+        }
+    }
 
-void move(String consumer, Place from, Place to) throws InterruptedException {
-var _ = append(moving(consumer, from, to));
-}
+    void move(String consumer, Place from, Place to) throws InterruptedException {
+        var _ = append(moving(consumer, from, to));
+    }
 
-private static AtomicAppend moving(String consumer, Place from, Place to) {
-return withinLimits(() -> AtomicAppend.of(false, List.of(), List.of(new AtomicAppend.Move(consumer, from, to)), List.of()));
-}
+    private static AtomicAppend moving(String consumer, Place from, Place to) {
+        return withinLimits(
+                () -> AtomicAppend.of(false, List.of(), List.of(new AtomicAppend.Move(consumer, from, to)), List.of()));
+    }
 
-/** Makes something of what the user has typed, and turns a name or a count beyond its limit into a wrong command line. */
-static <T> T withinLimits(Supplier<T> making) {
-try {
-return making.get();
-} catch (IllegalArgumentException e) {
-throw new CommandFailure(ExitStatus.USAGE, ControlCharacters.escape(Bytes.ofUtf8(String.valueOf(e.getMessage()))).utf8(), e);
-}
-}
+    /** Makes something of what the user has typed, and turns a name or a count beyond its limit into a wrong command line. */
+    static <T> T withinLimits(Supplier<T> making) {
+        try {
+            return making.get();
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(ExitStatus.USAGE,
+                    ControlCharacters.escape(Bytes.ofUtf8(String.valueOf(e.getMessage()))).utf8(), e);
+        }
+    }
 
-/** Reads an instance, or an instance and an index. */
-static Place place(String what, String text) {
-if (!text.matches("[1-9]\\d{0,14}(:\\d{1,9})?")) {
-throw new CommandFailure(ExitStatus.USAGE, what + " is '" + ControlCharacters.escape(Bytes.ofUtf8(text)).utf8() + "'; must be a position, such as 42:7");
-}
-String[] parts = text.split(":", -1);
-return new Place(Long.parseLong(parts[0]), parts.length == 1 ? 0 : Integer.parseInt(parts[1]));
-}
+    /** Reads an instance, or an instance and an index. */
+    static Place place(String what, String text) {
+        if (!text.matches("[1-9]\\d{0,14}(:\\d{1,9})?")) {
+            throw new CommandFailure(ExitStatus.USAGE, what + " is '"
+                    + ControlCharacters.escape(Bytes.ofUtf8(text)).utf8() + "'; must be a position, such as 42:7");
+        }
+        String[] parts = text.split(":", -1);
+        return new Place(Long.parseLong(parts[0]), parts.length == 1 ? 0 : Integer.parseInt(parts[1]));
+    }
 
-@Override
-public void close() {
-appender.close();
-callbacks.close();
-}
+    @Override
+    public void close() {
+        appender.close();
+        callbacks.close();
+    }
 }

@@ -1,13 +1,5 @@
 package io.synod.cli.log;
 
-import java.util.ArrayList;
-import io.synod.protocol.stream.AtomicAppend;
-import io.synod.protocol.stream.Labels;
-import io.synod.internal.read.Learners;
-import io.synod.submission.StreamCalls;
-import io.synod.protocol.stream.StreamLimits;
-import io.synod.submission.ValueOutcome;
-
 import io.synod.cli.shared.ClientProcess;
 import io.synod.cli.shared.ClusterOption;
 import io.synod.cli.shared.CommandFailure;
@@ -21,15 +13,22 @@ import io.synod.cluster.Ranges;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.append.Callbacks;
+import io.synod.internal.read.Learners;
 import io.synod.learner.LearnerView;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionLimits;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Labels;
+import io.synod.protocol.stream.StreamLimits;
+import io.synod.submission.StreamCalls;
+import io.synod.submission.ValueOutcome;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -100,22 +99,22 @@ public final class SubmitCommand implements Callable<Integer> {
     private int proposer;
 
     @Mixin
-private AppendOptions append = new AppendOptions();
+    private AppendOptions append = new AppendOptions();
 
-private Labels labels = Labels.NONE;
-private long submitted;
+    private Labels labels = Labels.NONE;
+    private long submitted;
     private boolean stoppedEarly;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         Ranges.within("--outstanding", outstanding, 1, OUTSTANDING_MAX);
         labels = append.labels();
-ClusterFile file = cluster.readForDatagrams(spec.commandLine().getErr());
+        ClusterFile file = cluster.readForDatagrams(spec.commandLine().getErr());
         ClientSettings settings = settings(file);
         if (append.isAtomic()) {
-return submitAtomically(file, settings).code();
-}
-PrintWriter err = spec.commandLine().getErr();
+            return submitAtomically(file, settings).code();
+        }
+        PrintWriter err = spec.commandLine().getErr();
         // Standard output belongs to the process, and stays open until the process ends.
         SubmitReport report =
                 new SubmitReport(outstanding,
@@ -124,9 +123,9 @@ PrintWriter err = spec.commandLine().getErr();
         try (Callbacks callbacks = new Callbacks();
                 Appender appender = Appender.start(role -> ClientNode.of(file, role), settings, callbacks, true)) {
             if (!labels.isEmpty()) {
-appender.appends(Learners.of(file, cluster.calls(file))::streamCalls).requireStreams();
-}
-@Nullable CommandFailure mistake = submitInput(appender, report, settings.valueBytesMax());
+                appender.appends(Learners.of(file, cluster.calls(file))::streamCalls).requireStreams();
+            }
+            @Nullable CommandFailure mistake = submitInput(appender, report, settings.valueBytesMax());
             SubmitTally tally = report.await(submitted);
             ClientProcess.requireAlive(appender.node().loop());
             tally.summary(appender.hasOpenedSession(), System.nanoTime() - startNanos).forEach(err::println);
@@ -139,43 +138,49 @@ appender.appends(Learners.of(file, cluster.calls(file))::streamCalls).requireStr
             return tally.status(appender.hasOpenedSession()).code();
         } catch (Failure e) {
             throw new CommandFailure(ExitStatus.FAILED, "" + e.getMessage(), e);
-} catch (StreamCalls.ImpossibleException e) {
-throw StreamClient.failure(e.outcome());
-}
-}
+        } catch (StreamCalls.ImpossibleException e) {
+            throw StreamClient.failure(e.outcome());
+        }
+    }
 
-private ExitStatus submitAtomically(ClusterFile file, ClientSettings settings) throws IOException, InterruptedException {
-List<Bytes> values = value == null ? readAll(settings.valueBytesMax()) : List.of(Bytes.ofUtf8(value));
-AtomicAppend all = append.appendOf(values);
-try (StreamClient client = new StreamClient(file, cluster.calls(file), settings)) {
-ValueOutcome.Decided decided = client.append(all);
-PositionWriter lines = new PositionWriter(new FileOutputStream(FileDescriptor.out));
-for (int i = 0; !quiet && i < values.size(); i++) {
-lines.write(decided.instance(), decided.index() < 0 ? -1 : decided.index() + i, values.get(i));
-}
-lines.flush();
-}
-spec.commandLine().getErr().println(values.size() + " delivered in one append");
-return ExitStatus.OK;
-}
+    private ExitStatus submitAtomically(ClusterFile file, ClientSettings settings)
+            throws IOException, InterruptedException {
+        List<Bytes> values = value == null ? readAll(settings.valueBytesMax()) : List.of(Bytes.ofUtf8(value));
+        AtomicAppend all = append.appendOf(values);
+        try (StreamClient client = new StreamClient(file, cluster.calls(file), settings)) {
+            ValueOutcome.Decided decided = client.append(all);
+            PositionWriter lines = new PositionWriter(new FileOutputStream(FileDescriptor.out));
+            for (int i = 0; !quiet && i < values.size(); i++) {
+                lines.write(decided.instance(), decided.index() < 0 ? -1 : decided.index() + i, values.get(i));
+            }
+            lines.flush();
+        }
+        spec.commandLine().getErr().println(values.size() + " delivered in one append");
+        return ExitStatus.OK;
+    }
 
-/** Reads the lines of one append, and no further than to where that is too large. */
-private List<Bytes> readAll(int bytesMax) throws IOException {
-LineReader reader = new LineReader(System.in, bytesMax, raw);
-List<Bytes> all = new ArrayList<>();
-try {
-for (List<Bytes> lines = reader.next(BATCH_LINES_MAX); !lines.isEmpty(); lines = reader.next(BATCH_LINES_MAX)) {
-all.addAll(lines);
-if (all.size() > StreamLimits.VALUES_AN_APPEND_MAX || all.stream().mapToLong(Bytes::length).sum() > bytesMax) {
-throw new CommandFailure(ExitStatus.REFUSED, "nothing was written: an append has at most " + StreamLimits.VALUES_AN_APPEND_MAX + " lines, of "
-+ bytesMax + " bytes together (paxos.limits.value-bytes-max)");
-}
-}
-} catch (LineReader.RefusedException e) {
-throw new CommandFailure(ExitStatus.REFUSED, "nothing was written: " + e.getMessage() + (raw ? "" : RAW_HINT), e);
-}
-return all;
-}
+    /** Reads the lines of one append, and no further than to where that is too large. */
+    private List<Bytes> readAll(int bytesMax) throws IOException {
+        LineReader reader = new LineReader(System.in, bytesMax, raw);
+        List<Bytes> all = new ArrayList<>();
+        try {
+            for (List<Bytes> lines = reader.next(BATCH_LINES_MAX); !lines.isEmpty(); lines =
+                    reader.next(BATCH_LINES_MAX)) {
+                all.addAll(lines);
+                if (all.size() > StreamLimits.VALUES_AN_APPEND_MAX
+                        || all.stream().mapToLong(Bytes::length).sum() > bytesMax) {
+                    throw new CommandFailure(ExitStatus.REFUSED,
+                            "nothing was written: an append has at most " + StreamLimits.VALUES_AN_APPEND_MAX
+                                    + " lines, of "
+                                    + bytesMax + " bytes together (paxos.limits.value-bytes-max)");
+                }
+            }
+        } catch (LineReader.RefusedException e) {
+            throw new CommandFailure(ExitStatus.REFUSED,
+                    "nothing was written: " + e.getMessage() + (raw ? "" : RAW_HINT), e);
+        }
+        return all;
+    }
 
     private ClientSettings settings(ClusterFile file) {
         try {
@@ -227,8 +232,9 @@ return all;
                         .execute(() -> tellWhyItWaits(appender, spec.commandLine().getErr()));
             }
             long number = submitted + 1;
-            appender.submit(admitted.stream().map(labels::attachTo).toList(), (first, count, outcome) -> report.add(number + first,
-                    admitted.subList(first, first + count), outcome));
+            appender.submit(admitted.stream().map(labels::attachTo).toList(),
+                    (first, count, outcome) -> report.add(number + first,
+                            admitted.subList(first, first + count), outcome));
             submitted += admitted.size();
             from += admitted.size();
         }

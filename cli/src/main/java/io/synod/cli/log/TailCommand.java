@@ -1,24 +1,23 @@
 package io.synod.cli.log;
 
-import java.util.ArrayList;
-import io.synod.cli.shared.CommandFailure;
-import io.synod.internal.read.Learners;
-import java.util.List;
-import io.synod.internal.read.LogPages;
-import java.io.PrintWriter;
-import io.synod.protocol.stream.StreamFilter;
-
 import io.synod.cli.shared.ClusterOption;
+import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Rest;
 import io.synod.cli.shared.Roster;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.Ranges;
 import io.synod.cluster.ServiceCalls;
+import io.synod.internal.read.Learners;
+import io.synod.internal.read.LogPages;
+import io.synod.protocol.stream.StreamFilter;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -57,7 +56,8 @@ public final class TailCommand implements Callable<Integer> {
     @Option(names = {"-f", "--follow"}, description = "Continue as values are delivered, until stopped.")
     private boolean follow;
 
-    @Option(names = {"-n", "--limit"}, paramLabel = "COUNT", description = "Stop after so many values, and the rest of an append.")
+    @Option(names = {"-n", "--limit"}, paramLabel = "COUNT",
+            description = "Stop after so many values, and the rest of an append.")
     private long limit = Long.MAX_VALUE;
 
     @Option(
@@ -73,56 +73,60 @@ public final class TailCommand implements Callable<Integer> {
             description = "How to print a value; long: with time, streams and headers; raw: only its bytes as they are, and a line feed. Default: ${DEFAULT-VALUE}.")
     private ValueFormat format = ValueFormat.TEXT;
 
-    @Option(names = {"-s", "--stream"}, paramLabel = "NAME", description = "Only the values of this stream, or of all that begin as NAME* does. May be repeated.")
-private List<String> streams = new ArrayList<>();
+    @Option(names = {"-s", "--stream"}, paramLabel = "NAME",
+            description = "Only the values of this stream, or of all that begin as NAME* does. May be repeated.")
+    private List<String> streams = new ArrayList<>();
 
-@Option(names = {"-r", "--reverse"}, description = "Begin at the end, and print the newest first.")
-private boolean reverse;
+    @Option(names = {"-r", "--reverse"}, description = "Begin at the end, and print the newest first.")
+    private boolean reverse;
 
-@Option(names = "--consumer", paramLabel = "NAME",
-description = "Go on where this consumer is, and move it each second and at the end. --from holds only for a new consumer.")
-private @Nullable String consumer;
+    @Option(names = "--consumer", paramLabel = "NAME",
+            description = "Go on where this consumer is, and move it each second and at the end. --from holds only for a new consumer.")
+    private @Nullable String consumer;
 
-@Override
-public Integer call() throws IOException, InterruptedException {
-Ranges.atLeast("--limit", limit, 0);
-var _ = StreamClient.withinLimits(() -> StreamFilter.of(streams));
-if (reverse && (follow || consumer != null || spec.commandLine().getParseResult().hasMatchedOption("--from"))) {
-throw new CommandFailure(ExitStatus.USAGE, "--reverse takes none of --follow, --consumer and --from");
-}
-String name = consumer;
-if (name == null) {
-print(cluster.read(), from, (_, _) -> {});
-return ExitStatus.OK.code();
-}
-ClusterFile file = cluster.readForDatagrams(spec.commandLine().getErr());
-try (StreamClient client = new StreamClient(file, cluster.calls(file), file.clientSettings())) {
-ConsumerProgress progress = new ConsumerProgress(client, name);
-print(file, progress.from(from), progress);
-progress.store();
-}
-return ExitStatus.OK.code();
-}
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Ranges.atLeast("--limit", limit, 0);
+        var _ = StreamClient.withinLimits(() -> StreamFilter.of(streams));
+        if (reverse && (follow || consumer != null || spec.commandLine().getParseResult().hasMatchedOption("--from"))) {
+            throw new CommandFailure(ExitStatus.USAGE, "--reverse takes none of --follow, --consumer and --from");
+        }
+        String name = consumer;
+        if (name == null) {
+            print(cluster.read(), from, (_, _) -> {});
+            return ExitStatus.OK.code();
+        }
+        ClusterFile file = cluster.readForDatagrams(spec.commandLine().getErr());
+        try (StreamClient client = new StreamClient(file, cluster.calls(file), file.clientSettings())) {
+            ConsumerProgress progress = new ConsumerProgress(client, name);
+            print(file, progress.from(from), progress);
+            progress.store();
+        }
+        return ExitStatus.OK.code();
+    }
 
-private void print(ClusterFile file, String begin, LogPrinter.Progress progress) throws IOException, InterruptedException {
-ServiceCalls calls = cluster.calls(file);
-Roster roster = cluster.roster(file);
-Rest first = new Rest(roster.learner(learner), calls);
-PrintWriter err = spec.commandLine().getErr();
-try (OutputStream out = new FileOutputStream(FileDescriptor.out);
-LearnerFeed feed = new LearnerFeed(first, calls, begin, streams, learner == null ? roster.file() : null)) {
-LogPrinter printer = new LogPrinter(feed, new LogPrinter.Options(follow, limit, format), new PositionWriter(out), err);
-if (reverse) {
-printer.runBackwards(new LogPages(Learners.at(calls, List.of(first.address())), streams));
-return;
-}
-if (!streams.isEmpty() && begin.equals("earliest")) {
-printer.tellIfIncomplete();
-}
-printer.run(progress);
-if (!streams.isEmpty() && limit == Long.MAX_VALUE) {
-err.println("read up to " + feed.feed().from());
-}
-}
+    private void print(ClusterFile file, String begin, LogPrinter.Progress progress)
+            throws IOException, InterruptedException {
+        ServiceCalls calls = cluster.calls(file);
+        Roster roster = cluster.roster(file);
+        Rest first = new Rest(roster.learner(learner), calls);
+        PrintWriter err = spec.commandLine().getErr();
+        try (OutputStream out = new FileOutputStream(FileDescriptor.out);
+                LearnerFeed feed =
+                        new LearnerFeed(first, calls, begin, streams, learner == null ? roster.file() : null)) {
+            LogPrinter printer =
+                    new LogPrinter(feed, new LogPrinter.Options(follow, limit, format), new PositionWriter(out), err);
+            if (reverse) {
+                printer.runBackwards(new LogPages(Learners.at(calls, List.of(first.address())), streams));
+                return;
+            }
+            if (!streams.isEmpty() && begin.equals("earliest")) {
+                printer.tellIfIncomplete();
+            }
+            printer.run(progress);
+            if (!streams.isEmpty() && limit == Long.MAX_VALUE) {
+                err.println("read up to " + feed.feed().from());
+            }
+        }
     }
 }

@@ -7,9 +7,9 @@ enum ValueFormat {
     /** A line with its place, and with control characters made visible. */
     TEXT,
     /** As {@link #TEXT}, with the time, the streams and the headers before the value. */
-LONG,
+    LONG,
 
-/** A line with all that the learner says of it. */
+    /** A line with all that the learner says of it. */
     JSON,
     /** Its bytes as they are, and a line feed. */
     RAW;

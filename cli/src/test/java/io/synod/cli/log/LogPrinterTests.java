@@ -64,7 +64,8 @@ class LogPrinterTests {
     private String tail(String from, boolean follow, long limit, ValueFormat format) throws Exception {
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
         ServiceCalls calls = ServiceCalls.plain();
-        try (LearnerFeed feed = new LearnerFeed(new Rest("learner-0", learner.address(), calls), calls, from, List.of(), null)) {
+        try (LearnerFeed feed =
+                new LearnerFeed(new Rest("learner-0", learner.address(), calls), calls, from, List.of(), null)) {
             new LogPrinter(feed, new LogPrinter.Options(follow, limit, format), new PositionWriter(lines),
                     new PrintWriter(err, true))
                     .run((_, _) -> {});

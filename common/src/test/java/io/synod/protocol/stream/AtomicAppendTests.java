@@ -137,7 +137,8 @@ class AtomicAppendTests {
     @Test
     void findingsComeBackAsTheyWere() {
         AppendFindings most = new AppendFindings(new LogId(7),
-                IntStream.range(0, 100).mapToObj(i -> new Finding(List.of(Kind.values()).get(i % 3), new Place(i, i))).toList(),
+                IntStream.range(0, 100).mapToObj(i -> new Finding(List.of(Kind.values()).get(i % 3), new Place(i, i)))
+                        .toList(),
                 Collections.nCopies(16, PLACE), 4_096);
         assertThat(AppendFindings.read(most.toBytes())).isEqualTo(most);
     }

@@ -1,20 +1,20 @@
 package io.synod.learner.service;
 
-import io.micrometer.core.instrument.MultiGauge;
-import java.util.stream.Collectors;
-import io.synod.node.learner.Consumers;
-import java.util.concurrent.Executors;
-import java.util.List;
-import io.synod.node.learner.LogSummaries;
-import java.util.Map;
-import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.Objects;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.stream.Stream;
+import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.synod.node.learner.Consumers;
+import io.synod.node.learner.LogSummaries;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
 * The meters of the log's consumers, by {@code consumer}, at most a few seconds old.
@@ -27,39 +27,43 @@ import java.util.function.ToDoubleFunction;
 */
 final class ConsumerMetrics implements MeterBinder, AutoCloseable {
 
-private static final long EVERY_SECONDS = 5;
+    private static final long EVERY_SECONDS = 5;
 
-private final LogSummaries summaries;
-private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("paxos-consumer-meters").factory());
-private volatile Map<String, Consumers.Described> byName = Map.of();
+    private final LogSummaries summaries;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("paxos-consumer-meters").factory());
+    private volatile Map<String, Consumers.Described> byName = Map.of();
 
-ConsumerMetrics(LogSummaries summaries) {
-this.summaries = summaries;
-}
+    ConsumerMetrics(LogSummaries summaries) {
+        this.summaries = summaries;
+    }
 
-@Override
-public void bindTo(MeterRegistry registry) {
-MultiGauge behind = MultiGauge.builder("paxos.consumer.behind.values").register(registry);
-MultiGauge used = MultiGauge.builder("paxos.consumer.retention.used").register(registry);
-var _ = timer.scheduleWithFixedDelay(() -> {
-LogSummaries.Recent recent = summaries.recent();
-List<Consumers.Described> all = recent == null ? List.of() : recent.consumers();
-byName = all.stream().collect(Collectors.toMap(Consumers.Described::name, one -> one));
-behind.register(rows(all.stream().filter(one -> one.valuesBehind() != null), one -> Objects.requireNonNullElse(one.valuesBehind(), 0L)));
-used.register(rows(all.stream(), Consumers.Described::retentionUsed));
-}, EVERY_SECONDS, EVERY_SECONDS, TimeUnit.SECONDS);
-}
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        MultiGauge behind = MultiGauge.builder("paxos.consumer.behind.values").register(registry);
+        MultiGauge used = MultiGauge.builder("paxos.consumer.retention.used").register(registry);
+        var _ = timer.scheduleWithFixedDelay(() -> {
+            LogSummaries.Recent recent = summaries.recent();
+            List<Consumers.Described> all = recent == null ? List.of() : recent.consumers();
+            byName = all.stream().collect(Collectors.toMap(Consumers.Described::name, one -> one));
+            behind.register(rows(all.stream().filter(one -> one.valuesBehind() != null),
+                    one -> Objects.requireNonNullElse(one.valuesBehind(), 0L)));
+            used.register(rows(all.stream(), Consumers.Described::retentionUsed));
+        }, EVERY_SECONDS, EVERY_SECONDS, TimeUnit.SECONDS);
+    }
 
-/** A row looks its value up, so that it stays registered while its consumer exists and no scrape misses it. */
-private List<MultiGauge.Row<?>> rows(Stream<Consumers.Described> consumers, ToDoubleFunction<Consumers.Described> value) {
-return consumers.map(Consumers.Described::name).<MultiGauge.Row<?>>map(name -> MultiGauge.Row.of(Tags.of("consumer", name), () -> {
-Consumers.Described now = byName.get(name);
-return now == null ? Double.NaN : value.applyAsDouble(now);
-})).toList();
-}
+    /** A row looks its value up, so that it stays registered while its consumer exists and no scrape misses it. */
+    private List<MultiGauge.Row<?>> rows(Stream<Consumers.Described> consumers,
+            ToDoubleFunction<Consumers.Described> value) {
+        return consumers.map(Consumers.Described::name).<
+                MultiGauge.Row<?>>map(name -> MultiGauge.Row.of(Tags.of("consumer", name), () -> {
+                    Consumers.Described now = byName.get(name);
+                    return now == null ? Double.NaN : value.applyAsDouble(now);
+                })).toList();
+    }
 
-@Override
-public void close() {
-timer.shutdownNow();
-}
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
 }

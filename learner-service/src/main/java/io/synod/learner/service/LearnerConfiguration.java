@@ -98,11 +98,11 @@ public class LearnerConfiguration {
     }
 
     @Bean
-ConsumerMetrics consumerMetrics(LearnerPart learner) {
-return new ConsumerMetrics(learner.summaries());
-}
+    ConsumerMetrics consumerMetrics(LearnerPart learner) {
+        return new ConsumerMetrics(learner.summaries());
+    }
 
-@Bean
+    @Bean
     PageLimit pageLimit() {
         return new PageLimit(PageRooms.USUAL);
     }

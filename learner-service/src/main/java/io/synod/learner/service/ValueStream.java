@@ -112,7 +112,7 @@ final class ValueStream {
         private final HttpServletResponse response;
         private long left;
         private boolean isInAppend;
-private @Nullable DeliveredValue taken;
+        private @Nullable DeliveredValue taken;
         private @Nullable OutputStream out;
 
         Writer(Range range, HttpServletResponse response) {
@@ -187,13 +187,14 @@ private @Nullable DeliveredValue taken;
         @Override
         protected void take(DeliveredValue value, boolean hasMore) {
             // A filter may have left out the rest of an append, so the next value need not belong to it.
-DeliveredValue before = taken;
-if (left <= 0 && (before == null || before.number() != value.number() || !before.session().equals(value.session()))) {
-isInAppend = false;
-return;
-}
-taken = value;
-left--;
+            DeliveredValue before = taken;
+            if (left <= 0 && (before == null || before.number() != value.number()
+                    || !before.session().equals(value.session()))) {
+                isInAppend = false;
+                return;
+            }
+            taken = value;
+            left--;
             isInAppend = hasMore;
             try {
                 String line = json.write(value);

@@ -1,38 +1,42 @@
 package io.synod.testing;
 
-import java.time.Duration;
-import java.util.concurrent.FutureTask;
-import io.synod.lock.Lease;
-import io.synod.lock.Locks;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import io.synod.lock.Lease;
+import io.synod.lock.Locks;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 @SynodTest(members = 3)
 class LateLockTests {
 
-@Test
-void whoHearsTooLateOfALockWaitsForItAgain(TestCluster cluster) throws Exception {
-try (Locks quick = new Locks(cluster.connectBeside(0), "late"); Locks slow = new Locks(cluster.connectBeside(2), "late")) {
-Lease first = quick.acquire("key");
-FutureTask<@Nullable Lease> late = new FutureTask<>(() -> slow.tryAcquire("key", Duration.ofMinutes(1), Duration.ofMillis(300), false));
-Thread waiter = Thread.ofPlatform().daemon().start(late);
-// Nothing else tells that the log has the waiter in its queue.
-await().until(() -> Stream.of(waiter.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("awaitTurn")));
+    @Test
+    void whoHearsTooLateOfALockWaitsForItAgain(TestCluster cluster) throws Exception {
+        try (Locks quick = new Locks(cluster.connectBeside(0), "late");
+                Locks slow = new Locks(cluster.connectBeside(2), "late")) {
+            Lease first = quick.acquire("key");
+            FutureTask<@Nullable Lease> late = new FutureTask<>(
+                    () -> slow.tryAcquire("key", Duration.ofMinutes(1), Duration.ofMillis(300), false));
+            Thread waiter = Thread.ofPlatform().daemon().start(late);
+            // Nothing else tells that the log has the waiter in its queue.
+            await().until(() -> Stream.of(waiter.getStackTrace())
+                    .anyMatch(frame -> frame.getMethodName().equals("awaitTurn")));
 
-cluster.partition(2);
-first.close();
-Lease heir = quick.acquire("key");
-cluster.heal();
-slow.acquire("other").close();
-assertThat(late).isNotDone();
-heir.close();
-assertThat(Objects.requireNonNull(late.get()).fencingNumber()).isGreaterThan(heir.fencingNumber());
-}
-}
+            cluster.partition(2);
+            first.close();
+            Lease heir = quick.acquire("key");
+            cluster.heal();
+            slow.acquire("other").close();
+            assertThat(late).isNotDone();
+            heir.close();
+            assertThat(Objects.requireNonNull(late.get()).fencingNumber()).isGreaterThan(heir.fencingNumber());
+        }
+    }
 }

@@ -170,18 +170,18 @@ class StreamsTests {
     }
 
     @Test
-void aConsumerWhoseStepAlwaysConflictsCanBeClosed(Synod synod) {
-Log<String> log = synod.log(Codec.TEXT);
-Position order = log.append(Append.of("a").to("orders")).join();
-LogConsumer<String> billing = log.consumer("billing");
-billing.process(entry -> {
-billing.close();
-return Append.of("never").ifUnchanged("orders", order);
-});
-assertThat(billing.position()).isNull();
-}
+    void aConsumerWhoseStepAlwaysConflictsCanBeClosed(Synod synod) {
+        Log<String> log = synod.log(Codec.TEXT);
+        Position order = log.append(Append.of("a").to("orders")).join();
+        LogConsumer<String> billing = log.consumer("billing");
+        billing.process(entry -> {
+            billing.close();
+            return Append.of("never").ifUnchanged("orders", order);
+        });
+        assertThat(billing.position()).isNull();
+    }
 
-@Test
+    @Test
     void aFilteredReaderKeepsUpWithValuesOfOtherStreams(Synod synod) throws InterruptedException {
         Log<String> log = synod.log(Codec.TEXT);
         log.append(Append.of("old").to("quiet")).join();

@@ -159,43 +159,50 @@ class ConsoleIT {
     }
 
     @Test
-void theConsoleBrowsesTheHistoryOfAStreamAndShowsConsumersAndEachReplicaOnce() {
-Requirement.CHROMIUM.orSkip(getClass(), Browser.isPossible());
-try (ProcessCluster cluster = ProcessCluster.up(directory, "--replicas", "1"); Browser browser = Browser.start(profile)) {
-for (int i = 0; i < 120; i++) {
-cluster.post("replica-0", "/api/values?stream=" + (i < 60 ? "%3Cb%3Eold" : "new"), "v" + i).requireStatus(201);
-}
-cluster.synod().run("consumers", "set", "<i>billing", "earliest").requireOk();
-browser.open("http://127.0.0.1:" + cluster.httpPort("replica-0") + "/", WIDTH, HEIGHT, false);
-awaitRows(browser, "v119", 50);
-browser.click("#streams");
-browser.type("<b>old", Keys.ENTER);
-awaitRows(browser, "v59", 50);
-assertThat(browser.text("#stream .streams")).isEqualTo("<b>old");
-picture(browser, "history");
-browser.click("#older");
-awaitRows(browser, "v9", 10);
-browser.click("#newer");
-awaitRows(browser, "v59", 50);
-browser.click("#from");
-browser.type("2020-01-01 12:00", Keys.ENTER);
-awaitRows(browser, "v49", 50);
-browser.click("#live");
-cluster.post("replica-0", "/api/values?stream=%3Cb%3Eold", "v120").requireStatus(201);
-browser.await("the stream is followed", SOON, "document.querySelector('#stream td:nth-child(3)')?.firstChild.textContent === 'v120'");
-browser.await("the consumer is shown", SOON, "/<i>billing[0-9:]+121/.test(document.getElementById('consumers').textContent)");
-assertThat(browser.text("#kept")).contains("replica-0", "2.0 GB", "7 days");
-assertThat(browser.evaluate("String(document.querySelectorAll('#replicas tr, #acceptors tr:has(td)').length)")).isEqualTo("2");
-assertThat(browser.complaints()).isEmpty();
-}
-}
+    void theConsoleBrowsesTheHistoryOfAStreamAndShowsConsumersAndEachReplicaOnce() {
+        Requirement.CHROMIUM.orSkip(getClass(), Browser.isPossible());
+        try (ProcessCluster cluster = ProcessCluster.up(directory, "--replicas", "1");
+                Browser browser = Browser.start(profile)) {
+            for (int i = 0; i < 120; i++) {
+                cluster.post("replica-0", "/api/values?stream=" + (i < 60 ? "%3Cb%3Eold" : "new"), "v" + i)
+                        .requireStatus(201);
+            }
+            cluster.synod().run("consumers", "set", "<i>billing", "earliest").requireOk();
+            browser.open("http://127.0.0.1:" + cluster.httpPort("replica-0") + "/", WIDTH, HEIGHT, false);
+            awaitRows(browser, "v119", 50);
+            browser.click("#streams");
+            browser.type("<b>old", Keys.ENTER);
+            awaitRows(browser, "v59", 50);
+            assertThat(browser.text("#stream .streams")).isEqualTo("<b>old");
+            picture(browser, "history");
+            browser.click("#older");
+            awaitRows(browser, "v9", 10);
+            browser.click("#newer");
+            awaitRows(browser, "v59", 50);
+            browser.click("#from");
+            browser.type("2020-01-01 12:00", Keys.ENTER);
+            awaitRows(browser, "v49", 50);
+            browser.click("#live");
+            cluster.post("replica-0", "/api/values?stream=%3Cb%3Eold", "v120").requireStatus(201);
+            browser.await("the stream is followed", SOON,
+                    "document.querySelector('#stream td:nth-child(3)')?.firstChild.textContent === 'v120'");
+            browser.await("the consumer is shown", SOON,
+                    "/<i>billing[0-9:]+121/.test(document.getElementById('consumers').textContent)");
+            assertThat(browser.text("#kept")).contains("replica-0", "2.0 GB", "7 days");
+            assertThat(
+                    browser.evaluate("String(document.querySelectorAll('#replicas tr, #acceptors tr:has(td)').length)"))
+                    .isEqualTo("2");
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
 
-private static void awaitRows(Browser browser, String first, int count) {
-browser.await(count + " rows from " + first, SOON, "document.querySelector('#stream td:nth-child(3)')?.firstChild.textContent === '" + first
-+ "' && document.querySelectorAll('#stream tbody tr').length === " + count);
-}
+    private static void awaitRows(Browser browser, String first, int count) {
+        browser.await(count + " rows from " + first, SOON,
+                "document.querySelector('#stream td:nth-child(3)')?.firstChild.textContent === '" + first
+                        + "' && document.querySelectorAll('#stream tbody tr').length === " + count);
+    }
 
-private static void aValueIsSubmittedByKeysAndArrives(Browser browser) {
+    private static void aValueIsSubmittedByKeysAndArrives(Browser browser) {
         browser.type("s", "from the browser \u00e4\u00f6\u00fc", Keys.ENTER);
         browser.await("the value is decided", SOON,
                 "document.getElementById('submitted').textContent.startsWith('Decided at ')");

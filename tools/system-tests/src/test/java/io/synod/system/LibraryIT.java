@@ -208,7 +208,7 @@ class LibraryIT {
         }
     }
 
-        @Test
+    @Test
     @Timeout(60)
     void callsForLocksThatAreInterruptedLeaveNothingWrongBehind() throws Exception {
         Duration hour = Duration.ofHours(1);
@@ -252,14 +252,13 @@ class LibraryIT {
 
     private static final class Unsaveable implements Counter, Snapshots {
 
-/** The first state is saved, since a copy that cannot save even that is refused at once. */
-private boolean isUsed;
-
+        /** The first state is saved, since a copy that cannot save even that is refused at once. */
+        private boolean isUsed;
 
         @Override
         public long increment() {
-isUsed = true;
-return 0;
+            isUsed = true;
+            return 0;
         }
 
         @Override
@@ -270,8 +269,8 @@ return 0;
         @Override
         public void save(OutputStream out) {
             if (isUsed) {
-throw new AssertionError("cannot save");
-}
+                throw new AssertionError("cannot save");
+            }
         }
 
         @Override

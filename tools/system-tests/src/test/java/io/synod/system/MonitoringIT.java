@@ -113,7 +113,7 @@ class MonitoringIT {
                 PrometheusProcess prometheus = PrometheusProcess.start(directory.resolve("prometheus"), cluster);
                 HttpLoad load = new HttpLoad(cluster)) {
             cluster.synod().run("consumers", "set", "billing", "latest").requireOk();
-PrometheusApi api = prometheus.api();
+            PrometheusApi api = prometheus.api();
             for (String service : cluster.services()) {
                 Await.until(service + " is scraped", SOON, () -> api.value("up{instance=\"" + service + "\"}") == 1);
             }

@@ -1,7 +1,5 @@
 package io.synod.internal.read;
 
-import java.util.function.LongSupplier;
-
 import io.synod.internal.Failure;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
@@ -13,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 
 /** Reads a finite part of the log, page by page, from whichever learner has it. Thread-safe. */
 public final class LogPages {
@@ -44,7 +43,7 @@ public final class LogPages {
      */
     public End read(LogId log, String from, LogFeed.Consumer consumer) throws InterruptedException {
         int learner = learners.any();
-Page page = page(learner, log, Map.of("from", from));
+        Page page = page(learner, log, Map.of("from", from));
         boolean isComplete = !from.equals("earliest") || page.first <= 1;
         long present = page.last;
         give(page, consumer);
@@ -58,7 +57,7 @@ Page page = page(learner, log, Map.of("from", from));
     /**
      * Reads the newest values, the newest first.
      *
-* @param wanted tells how many more values the consumer wants; it may pass over some
+    * @param wanted tells how many more values the consumer wants; it may pass over some
      * @throws Failure if no learner answers
      */
     public End readBackwards(LongSupplier wanted, LogFeed.Consumer consumer) throws InterruptedException {
@@ -66,9 +65,10 @@ Page page = page(learner, log, Map.of("from", from));
         String before = "latest";
         int learner = learners.any();
         while (true) {
-            Page page = page(learner, log, Map.of("from", before, "order", "newest", "limit", Long.toString(Math.min(wanted.getAsLong(), 10_000))));
-give(page, consumer);
-long left = wanted.getAsLong();
+            Page page = page(learner, log, Map.of("from", before, "order", "newest", "limit",
+                    Long.toString(Math.min(wanted.getAsLong(), 10_000))));
+            give(page, consumer);
+            long left = wanted.getAsLong();
             if (left <= 0 || !new Place(page.first, 0).isBefore(page.next)) {
                 return new End(page.log, page.next, left <= 0 || page.first <= 1);
             }
@@ -79,7 +79,7 @@ long left = wanted.getAsLong();
 
     private static void give(Page page, LogFeed.Consumer consumer) {
         ByteBuffer frame = page.frame;
-                consumer.log(page.log);
+        consumer.log(page.log);
         frame.position(Math.min(frame.limit(), frame.position() + 1 + Long.BYTES));
         while (frame.hasRemaining()) {
             long instance = frame.getLong();
@@ -88,12 +88,12 @@ long left = wanted.getAsLong();
             consumer.time(frame.getLong());
             for (int end = index + frame.getInt(); index < end; index++) {
                 LogFeed.giveNext(instance, index, frame, consumer);
-                            }
-        }
             }
+        }
+    }
 
     /** @param first the learner to ask first. One read stays with one, since learners may have retained different parts */
-private Page page(int first, LogId log, Map<String, String> parameters) throws InterruptedException {
+    private Page page(int first, LogId log, Map<String, String> parameters) throws InterruptedException {
         Map<String, String> query = new LinkedHashMap<>(parameters);
         if (log.isKnown()) {
             query.put("log", log.toString());

@@ -1,13 +1,12 @@
 package io.synod.learner.index;
 
-import io.synod.learner.storage.RecordDamagedException;
-
 import io.synod.learner.Delivered;
 import io.synod.learner.Run;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.log.Selection;
+import io.synod.learner.storage.RecordDamagedException;
 import io.synod.logging.Logger;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
@@ -54,9 +53,9 @@ public final class StreamIndex implements AutoCloseable {
     private static final int PREFIX_PATIENCE = 64;
 
     /** Stands for the instances that cannot be read here. They may have values of any stream, so every reader must meet them. No stream has this name. */
-private static final StreamFilter.Pattern DAMAGED = new StreamFilter.Pattern(Bytes.EMPTY, false);
+    private static final StreamFilter.Pattern DAMAGED = new StreamFilter.Pattern(Bytes.EMPTY, false);
 
-/** What lies between a position and the log's end. */
+    /** What lies between a position and the log's end. */
     public record Distance(long values, long bytes) {}
 
     private final DeliveredLog log;
@@ -155,14 +154,14 @@ private static final StreamFilter.Pattern DAMAGED = new StreamFilter.Pattern(Byt
         for (long last = Math.min(log.last(), instance + STEP_INSTANCES); instance <= last
                 && bytes - from.end().bytes() < STEP_BYTES; instance++) {
             Delivered delivered;
-try {
-delivered = readOrNull(instance);
-} catch (RecordDamagedException e) {
-opened.add(DAMAGED.name(), instance);
-continue;
-}
-if (delivered == null) {
-break;
+            try {
+                delivered = readOrNull(instance);
+            } catch (RecordDamagedException e) {
+                opened.add(DAMAGED.name(), instance);
+                continue;
+            }
+            if (delivered == null) {
+                break;
             }
             entries += add(delivered, opened);
             values += delivered.values();

@@ -73,7 +73,7 @@ public final class LearnerPart implements RolePart {
     private final ReadPoints readPoints;
     private final StreamIndex index;
     private final Consumers consumers;
-private final LogSummaries summaries;
+    private final LogSummaries summaries;
     private final StreamChecks streamChecks;
     private final Trims trims;
     private final Backups backups;
@@ -108,9 +108,9 @@ private final LogSummaries summaries;
         log.selectBy(index::select);
         PropertyValues properties = description.properties();
         Retention kept = checkpoints.store() != null ? retention(properties)
-: new Retention(properties.get(MEMORY_INSTANCES), properties.get(MEMORY_BYTES), Long.MAX_VALUE);
-this.consumers = new Consumers(role, loop, log, index, kept);
-this.summaries = new LogSummaries(consumers, log, store, kept);
+                : new Retention(properties.get(MEMORY_INSTANCES), properties.get(MEMORY_BYTES), Long.MAX_VALUE);
+        this.consumers = new Consumers(role, loop, log, index, kept);
+        this.summaries = new LogSummaries(consumers, log, store, kept);
         this.streamChecks = new StreamChecks(log, index, consumers, readPoints);
         LearnerSettings settings = settings(description);
         // No acceptor takes a learner for gone before its lease is over.
@@ -260,10 +260,10 @@ this.summaries = new LogSummaries(consumers, log, store, kept);
     }
 
     public LogSummaries summaries() {
-return summaries;
-}
+        return summaries;
+    }
 
-public Consumers consumers() {
+    public Consumers consumers() {
         return consumers;
     }
 

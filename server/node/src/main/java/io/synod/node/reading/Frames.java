@@ -1,7 +1,5 @@
 package io.synod.node.reading;
 
-import org.jspecify.annotations.Nullable;
-
 import io.synod.learner.log.DeliveredLog;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
@@ -11,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns values into the frames of one WebSocket and sends them. A send waits while the client does not read, so nothing is
@@ -89,10 +88,10 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
         private final DeliveredLog log;
         private final BinaryBatch batch;
 
-/** The session and the number of the append for whose end a full frame waits; null if none waits. */
-private @Nullable SessionId overdue;
+        /** The session and the number of the append for whose end a full frame waits; null if none waits. */
+        private @Nullable SessionId overdue;
 
-private long overdueNumber;
+        private long overdueNumber;
         private final boolean hasLabels;
 
         /** @param protocol one of {@link #PROTOCOLS} */
@@ -114,27 +113,27 @@ private long overdueNumber;
         }
 
         /** No frame ends within an append (rule T2). A filter may leave out an append's last value, and then the next number tells that it is over. */
-private void add(long instance, int index, SessionId session, long number, Bytes value, boolean hasMore) {
-try {
-if (overdue != null && (overdueNumber != number || !session.equals(overdue))) {
-flush();
-}
-if (batch.add(log.logId(), instance, index, session, number, value)) {
-overdue = session;
-overdueNumber = number;
-if (!hasMore) {
-flush();
-}
-}
-} catch (IOException e) {
-throw new UncheckedIOException(e);
-}
-}
+        private void add(long instance, int index, SessionId session, long number, Bytes value, boolean hasMore) {
+            try {
+                if (overdue != null && (overdueNumber != number || !session.equals(overdue))) {
+                    flush();
+                }
+                if (batch.add(log.logId(), instance, index, session, number, value)) {
+                    overdue = session;
+                    overdueNumber = number;
+                    if (!hasMore) {
+                        flush();
+                    }
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
 
-@Override
+        @Override
         public void flush() throws IOException {
             overdue = null;
-ByteBuffer frame = batch.take();
+            ByteBuffer frame = batch.take();
             if (frame != null) {
                 remote.sendBinary(frame);
             }

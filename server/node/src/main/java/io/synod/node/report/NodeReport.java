@@ -1,11 +1,10 @@
 package io.synod.node.report;
 
-import io.synod.node.learner.LogSummaries;
-import io.synod.node.learner.LogSummary;
-import io.synod.node.ServerNode;
-
 import io.synod.cluster.KeyFile;
 import io.synod.cluster.KeyFollower;
+import io.synod.node.ServerNode;
+import io.synod.node.learner.LogSummaries;
+import io.synod.node.learner.LogSummary;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.status.NodeViews;
@@ -43,10 +42,10 @@ public final class NodeReport {
     public static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /**
- * All that is shown. {@link NodeJson} writes it.
- *
- * @param log null for a node without a learner
- */
+    * All that is shown. {@link NodeJson} writes it.
+    *
+    * @param log null for a node without a learner
+    */
     public record Descriptor(NodeInfo node, ClusterInfo cluster, LoopInfo loop, TransportInfo transport,
             List<PeerInfo> peers, @Nullable Long viewAgeMillis, Map<String, Object> roles, @Nullable LogSummary log) {}
 
@@ -102,15 +101,15 @@ public final class NodeReport {
     private final PeerDirectory peers;
     private final NodeViews views;
     private final KeyFollower keys;
-private final @Nullable LogSummaries summaries;
+    private final @Nullable LogSummaries summaries;
     private final Supplier<List<String>> clientServices;
 
     /** @param clientServices tells where client-services answer over HTTP at present */
-public NodeReport(ServerNode server, Supplier<List<String>> clientServices) {
-NodeCore core = server.core();
-UdpTransport transport = server.transport();
-this.summaries = core.description().has(RoleType.LEARNER) ? server.learner().summaries() : null;
-this.clientServices = clientServices;
+    public NodeReport(ServerNode server, Supplier<List<String>> clientServices) {
+        NodeCore core = server.core();
+        UdpTransport transport = server.transport();
+        this.summaries = core.description().has(RoleType.LEARNER) ? server.learner().summaries() : null;
+        this.clientServices = clientServices;
         this.description = core.description();
         this.node = core.node();
         this.loop = core.loop();
@@ -127,10 +126,11 @@ this.clientServices = clientServices;
             current.roles().forEach((role, view) -> roles.put(role.name().toLowerCase(Locale.ROOT), view));
         }
         LogSummaries.Recent recent = summaries == null ? null : summaries.recent();
-return new Descriptor(nodeInfo(), clusterInfo(current), loopInfo(current), transportInfo(),
+        return new Descriptor(nodeInfo(), clusterInfo(current), loopInfo(current), transportInfo(),
                 peers.peers().stream().filter(peer -> !peer.node().equals(node.settings().nodeId())).map(this::peerInfo)
                         .toList(),
-                current == null ? null : TimeUnit.NANOSECONDS.toMillis(current.ageNanos()), roles, recent == null ? null : recent.summary());
+                current == null ? null : TimeUnit.NANOSECONDS.toMillis(current.ageNanos()), roles,
+                recent == null ? null : recent.summary());
     }
 
     private NodeInfo nodeInfo() {

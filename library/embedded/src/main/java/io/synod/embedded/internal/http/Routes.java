@@ -1,7 +1,5 @@
 package io.synod.embedded.internal.http;
 
-import java.util.List;
-
 import io.synod.cluster.HttpStreamCalls;
 import io.synod.learner.peer.PeerServer;
 import io.synod.learner.storage.Checkpoint;
@@ -23,6 +21,7 @@ import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import tools.jackson.databind.json.JsonMapper;
