@@ -18,8 +18,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets requests wait for the learner's read points. All requests that share a question wait on one future, so the loop
- * wakes one thread however many requests wait, and requests that gave up take no memory. Thread-safe.
+ * Lets requests wait for the learner's read points. All requests that share a question wait on one future, so
+ * requests that gave up take no memory. Thread-safe.
  */
 public final class ReadPoints {
 
@@ -118,7 +118,8 @@ public final class ReadPoints {
     void onReadPoint(ReadPoint point) {
         CompletableFuture<ReadPoint> served = waiting.remove(point.question());
         if (served != null) {
-            served.completeAsync(() -> point, Thread::startVirtualThread);
+            // Not on a virtual thread: requests that wait in a controller are pinned, and may hold every carrier.
+            served.complete(point);
         }
     }
 
