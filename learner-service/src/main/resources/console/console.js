@@ -113,7 +113,8 @@ function tables(cluster) {
   table('clients', ['', 'leader it knows', 'decided', 'refused', 'unknown'], withRole(cluster, 'client'), (c) => ({
     cells: [c.address, c.role.away ? 'idle' : c.role.leader < 0 ? 'none' : c.role.leader,
       count(c.role.counts.decided), count(c.role.counts.refused), count(c.role.counts.unknown)],
-  }), 'No client-service is configured here (paxos.learner.client-services), so nothing can be submitted from this page.');
+  }), cluster.clientServices === 0
+    && 'No client-service is configured here (paxos.learner.client-services), so nothing can be submitted from this page.');
   const keeping = withRole(cluster, 'learner').map((l) => ({ ...l, role: l.view?.log })).filter((l) => l.role);
   table('kept', ['', 'first instance', 'its time', 'keeps at most', 'disk free'], keeping, ({ node, role: log }) => ({
     cells: [node, count(log.firstInstance), clock(log.firstTime),

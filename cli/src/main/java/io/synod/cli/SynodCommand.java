@@ -36,6 +36,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -134,7 +135,7 @@ public final class SynodCommand implements Runnable {
             return reportIoFailure(io, err);
         }
         if (failure instanceof UncheckedIOException unchecked) {
-            return reportIoFailure(unchecked.getCause(), err);
+            return reportIoFailure(Objects.requireNonNull(unchecked.getCause()), err);
         }
         if (failure instanceof Failure || failure instanceof IncompatibleNodeException
                 || failure instanceof LoopUnavailableException) {

@@ -49,7 +49,7 @@ class SubscribedLoadTests {
         assertThat(LearnerAddress.of("10.0.0.9:80", cluster)).isEqualTo(new PeerAddress("10.0.0.9", 80));
         for (String bad : List.of("2", "-1", "x", ":", "host:0")) {
             assertThatThrownBy(() -> LearnerAddress.of(bad, cluster)).as(bad).isInstanceOf(CommandFailure.class)
-                    .hasMessageContaining("must be an id from 0 to 1, or a host:port");
+                    .hasMessageContaining("must be one of the ids [0, 1], or a host:port");
         }
     }
 }

@@ -16,11 +16,12 @@ import java.util.Map;
  */
 public record Labels(List<String> streams, Map<String, String> headers) {
 
-    public static final Labels NONE = new Labels(List.of(), Map.of());
+    public static final Labels NONE = new Labels(List.of(), new LinkedHashMap<>());
 
     public Labels {
         streams = streams.size() < 2 ? List.copyOf(streams) : List.copyOf(new LinkedHashSet<>(streams));
-        headers = headers.isEmpty() ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(headers));
+        headers = headers.isEmpty() ? Collections.emptyNavigableMap()
+                : Collections.unmodifiableMap(new LinkedHashMap<>(headers));
     }
 
     public boolean isEmpty() {

@@ -3,8 +3,8 @@ package io.synod.learner.service;
 import io.synod.cluster.HttpStreamCalls;
 import io.synod.node.learner.Consumers;
 import io.synod.node.learner.LearnerPart;
-import io.synod.node.learner.StreamChecks;
 import io.synod.node.reading.BinaryPages;
+import io.synod.node.reading.StreamChecks;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -24,7 +24,7 @@ public final class StreamsController {
 
     public StreamsController(LearnerPart learner) {
         this.consumers = learner.consumers();
-        this.checks = learner.streamChecks();
+        this.checks = new StreamChecks(learner);
         this.pages = new BinaryPages(learner.log(), checks);
     }
 

@@ -139,15 +139,19 @@ class StreamAdaptersTests {
 
     @Test
     void aMessageHasThePositionTimeStreamsHeadersAndTraceOfItsValue() {
+        // A new leader has no time for the log until it has heard the acceptor's clock.
+        await().until(
+                () -> log.stream().read(log.append("early").join()).entries().getFirst().time().isAfter(Instant.EPOCH));
         out.setStreams("orders");
         out.setHeaderPatterns("type", "tenant");
         send("a", Map.of("traceparent", TRACE, "tracestate", "k=v", "type", "Paid", "tenant", "ann"));
         LogMessageProducer<String> in = new LogMessageProducer<>(log, "reader");
         in.setHeaderPatterns("type");
+        in.setStreams("orders");
         start(in, received::add);
         await().until(() -> !received.isEmpty());
 
-        StreamEntry<String> entry = all().getFirst();
+        StreamEntry<String> entry = all().getLast();
         assertThat(received.getFirst().getHeaders()).containsEntry(LogMessageProducer.POSITION, entry.position())
                 .containsEntry(LogMessageProducer.RECEIVED_STREAMS, List.of("orders"))
                 .containsEntry(LogMessageProducer.RECEIVED_HEADERS,

@@ -227,7 +227,9 @@ class FailingCommandsTests {
     void aSlowQueryIsNotBlamedOnTheCommandThatWaitsForIt() {
         SlowDesk desk = new SlowDesk();
         Replicated<Desk> copy = cluster.synod().replicate("desk", Desk.class, desk);
-        Thread.ofPlatform().daemon().start(() -> catchThrowable(copy.read()::look));
+        Thread.ofPlatform().daemon().start(() -> {
+            var _ = catchThrowable(copy.read()::look);
+        });
         desk.entered.acquireUninterruptibly();
 
         try {

@@ -35,6 +35,12 @@ import org.junit.jupiter.api.Timeout;
 @SynodTest(members = 3)
 class StreamsTests {
 
+    /** A new leader has no time for the log until it has heard the acceptors' clocks. */
+    private static void awaitTime(Log<String> log) {
+        await().until(
+                () -> log.stream().read(log.append("plain").join()).entries().getFirst().time().isAfter(Instant.EPOCH));
+    }
+
     private static Throwable failureOf(CompletableFuture<Position> append) {
         return Objects.requireNonNull(catchThrowable(append::join).getCause());
     }
@@ -43,7 +49,7 @@ class StreamsTests {
     void aStreamHasItsOwnValuesWithTheirHeadersAndTheLogsTime(Synod synod) throws InterruptedException {
         Log<String> log = synod.log(Codec.TEXT);
         Instant before = Instant.now().minusSeconds(1);
-        log.append("plain").join();
+        awaitTime(log);
         Position first = log.append(Append.of("booked").to("booking-17", "show-3").header("type", "Booked ü")).join();
         log.append(Append.of("other").to("booking-170")).join();
         log.append(Append.of("paid").to("booking-17")).join();
@@ -59,7 +65,7 @@ class StreamsTests {
 
         assertThat(log.stream("booking-*").read().values()).containsExactly("booked", "other", "paid");
         assertThat(log.stream("show-3", "booking-170").read().values()).containsExactly("booked", "other");
-        assertThat(log.stream().read().values()).containsExactly("plain", "booked", "other", "paid");
+        assertThat(log.stream().read().values()).endsWith("plain", "booked", "other", "paid");
         assertThat(log.stream("booking-*").readLast(2)).extracting(StreamEntry::value).containsExactly("paid", "other");
         assertThat(log.stream("booking-17").read(history.next()).values()).isEmpty();
         try (LogReader<String> reader = log.read(first)) {
@@ -184,6 +190,7 @@ class StreamsTests {
     @Test
     void aFilteredReaderKeepsUpWithValuesOfOtherStreams(Synod synod) throws InterruptedException {
         Log<String> log = synod.log(Codec.TEXT);
+        awaitTime(log);
         log.append(Append.of("old").to("quiet")).join();
         Thread.sleep(20);
         Instant since = Instant.now();
@@ -191,7 +198,7 @@ class StreamsTests {
         try (LogReader<String> reader = log.stream("quiet").follow(since)) {
             Position last = log.append(Append.of("noise").to("loud")).join();
             await().until(() -> reader.pollEntry(Duration.ofMillis(20)) == null
-                    && reader.position() instanceof Position reached && reached.instance() > last.instance());
+                    && last.isBefore(Objects.requireNonNullElse(reader.position(), last)));
             log.append(Append.of("new").to("quiet")).join();
             assertThat(Objects.requireNonNull(reader.pollEntry(Duration.ofSeconds(30))).value()).isEqualTo("new");
         }

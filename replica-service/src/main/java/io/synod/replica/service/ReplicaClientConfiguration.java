@@ -8,6 +8,7 @@ import io.synod.node.ServerNode;
 import io.synod.node.client.InProcessStreamCalls;
 import io.synod.node.client.RemoteLearners;
 import io.synod.node.client.ReplicaClient;
+import io.synod.node.reading.StreamChecks;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
@@ -40,7 +41,7 @@ class ReplicaClientConfiguration {
     @Bean
     SubmissionConfiguration.Source submissionSource(ReplicaClient client, ServerNode node, ServiceCalls calls) {
         return new SubmissionConfiguration.Source(client.part(), client.views(),
-                new RemoteLearners(node.core(), calls, new InProcessStreamCalls(node.learner().streamChecks())),
+                new RemoteLearners(node.core(), calls, new InProcessStreamCalls(new StreamChecks(node.learner()))),
                 () -> node.core().node().memberships().logId());
     }
 

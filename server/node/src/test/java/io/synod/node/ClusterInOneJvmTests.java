@@ -94,7 +94,10 @@ class ClusterInOneJvmTests {
             cluster.wipe("learner-2");
             cluster.submit(60_000);
             DeliveredLog log = cluster.node("learner-0").learner().log();
-            until(() -> log.first() > 1 && cluster.acceptor("acceptor-0").trimPoint() > 50_000);
+            // Either learner may serve the new one, so both must have made their last cut.
+            DeliveredLog other = cluster.node("learner-1").learner().log();
+            until(() -> Math.min(log.first(), other.first()) > 20_000
+                    && cluster.acceptor("acceptor-0").trimPoint() > 50_000);
 
             cluster.start("learner-2");
 

@@ -50,7 +50,8 @@ class StreamsIT {
             cluster.synod().run("backup", backup.toString()).requireOk();
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
-        try (ProcessCluster cluster = ProcessCluster.restored(directory.resolve("new"), backup, "--acceptors", "1")) {
+        try (ProcessCluster cluster =
+                ProcessCluster.restored(Files.createDirectory(directory.resolve("new")), backup, "--acceptors", "1")) {
             cluster.post(CLIENT, "/api/appends", cancelling(beforeCancelling)).requireStatus(409);
             assertThat(valuesOf(cluster, "stream=booking-17")).containsExactly("booked", "cancelled");
             assertThat(cluster.get(LEARNER, "/api/consumers").json().at("/consumers/0/position").asString())

@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The cluster as this learner sees it, with the verdict, so that a page need speak to no other service. The learner
@@ -63,7 +64,7 @@ public final class ClusterView {
      * @param address where it answers over HTTP
      * @param self whether it is this very process
      * @param problem why there is no view of it; null if there is one
-     * @param view its loop and roles, as {@code /actuator/paxos} has them
+     * @param view its loop, its roles and what it keeps of the log, as {@code /actuator/paxos} has them
      * @param lag how many instances its learner lacks; null without a learner that follows the log
      * @param behind whether it is a learner that lacks too many
      */
@@ -172,6 +173,7 @@ public final class ClusterView {
 
     /** Returns what a page needs of a view. The transport and the peers stay out. */
     private static JsonNode essence(JsonNode view) {
-        return JSON.createObjectNode().set("loop", view.path("loop")).set("roles", view.path("roles"));
+        ObjectNode essence = JSON.createObjectNode().set("loop", view.path("loop")).set("roles", view.path("roles"));
+        return view.has("log") ? essence.set("log", view.path("log")) : essence;
     }
 }

@@ -15,6 +15,7 @@ public final class TypeTable {
     private final List<StoredType> types = new ArrayList<>();
 
     /** Writes a type, or that there is none. */
+    @SuppressWarnings("EnumOrdinal") // the order of the kinds is part of the format, which a fixture holds
     public void write(@Nullable StoredType type, StateWriter out) {
         if (type == null) {
             out.writeNumber(NONE);
@@ -41,6 +42,7 @@ public final class TypeTable {
      *
      * @throws IllegalArgumentException if the bytes are damaged, or of a later library
      */
+    @SuppressWarnings("EnumOrdinal") // as in write
     public @Nullable StoredType read(StateReader in) {
         long number = in.readNumber();
         if (number == NONE) {

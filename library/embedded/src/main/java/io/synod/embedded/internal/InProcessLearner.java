@@ -8,7 +8,7 @@ import io.synod.node.learner.CheckpointCalls;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.BinaryPages;
-import io.synod.node.reading.Subscription;
+import io.synod.node.reading.StreamChecks;
 import io.synod.submission.StreamCalls;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -64,7 +64,7 @@ final class InProcessLearner implements LearnerCalls {
     public byte[] page(Map<String, String> query) throws IOException, InterruptedException {
         LearnerPart learner = learner();
         try {
-            return new BinaryPages(learner.log(), learner.streamChecks()).page(parametersOf(query));
+            return new BinaryPages(learner.log(), new StreamChecks(learner)).page(parametersOf(query));
         } catch (ProblemException e) {
             throw new NotOpenedException(new Disconnection(e.status(), name + " refuses: " + e.getMessage()));
         }
@@ -72,7 +72,7 @@ final class InProcessLearner implements LearnerCalls {
 
     @Override
     public StreamCalls streams() throws IOException {
-        return new InProcessStreamCalls(learner().streamChecks());
+        return new InProcessStreamCalls(new StreamChecks(learner()));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.synod.node.client;
 
-import io.synod.node.learner.StreamChecks;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
+import io.synod.node.reading.StreamChecks;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;

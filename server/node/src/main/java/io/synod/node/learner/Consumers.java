@@ -55,7 +55,7 @@ public final class Consumers {
     }
 
     /** Asks the log's state on the loop. */
-    <T> T ask(Function<LogState, T> question) throws InterruptedException {
+    public <T> T ask(Function<LogState, T> question) throws InterruptedException {
         try {
             return loop.call((now, effects) -> question.apply(learner.logState())).get(5, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException | LoopUnavailableException e) {

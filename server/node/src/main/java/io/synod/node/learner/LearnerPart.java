@@ -74,7 +74,6 @@ public final class LearnerPart implements RolePart {
     private final StreamIndex index;
     private final Consumers consumers;
     private final LogSummaries summaries;
-    private final StreamChecks streamChecks;
     private final Trims trims;
     private final Backups backups;
     private final PeerServer peerServer;
@@ -111,7 +110,6 @@ public final class LearnerPart implements RolePart {
                 : new Retention(properties.get(MEMORY_INSTANCES), properties.get(MEMORY_BYTES), Long.MAX_VALUE);
         this.consumers = new Consumers(role, loop, log, index, kept);
         this.summaries = new LogSummaries(consumers, log, store, kept);
-        this.streamChecks = new StreamChecks(log, index, consumers, readPoints);
         LearnerSettings settings = settings(description);
         // No acceptor takes a learner for gone before its lease is over.
         Duration excludeAfter = Duration.ofNanos(Math.max(settings.trim().goneNanos(), settings.leaseNanos()));
@@ -267,8 +265,8 @@ public final class LearnerPart implements RolePart {
         return consumers;
     }
 
-    public StreamChecks streamChecks() {
-        return streamChecks;
+    public StreamIndex index() {
+        return index;
     }
 
     public ReadPoints readPoints() {

@@ -25,6 +25,9 @@ public final class ReadPoints {
 
     private static final long STATE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** The loop wakes so many requests itself, which needs no free carrier of virtual threads. More would hold it up, so another thread wakes those. */
+    private static final int WOKEN_BY_LOOP_MAX = 64;
+
     private final Learner learner;
     private final EventLoop loop;
     private final DeliveredLog delivered;
@@ -118,8 +121,11 @@ public final class ReadPoints {
     void onReadPoint(ReadPoint point) {
         CompletableFuture<ReadPoint> served = waiting.remove(point.question());
         if (served != null) {
-            // Not on a virtual thread: requests that wait in a controller are pinned, and may hold every carrier.
-            served.complete(point);
+            if (served.getNumberOfDependents() <= WOKEN_BY_LOOP_MAX) {
+                served.complete(point);
+            } else {
+                served.completeAsync(() -> point, Thread::startVirtualThread);
+            }
         }
     }
 

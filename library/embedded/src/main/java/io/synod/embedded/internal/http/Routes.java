@@ -12,6 +12,7 @@ import io.synod.node.reading.BinaryPages;
 import io.synod.node.reading.PageRooms;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReadPosition;
+import io.synod.node.reading.StreamChecks;
 import io.synod.node.reading.Subscribers;
 import io.synod.node.reading.ValuePages;
 import io.synod.node.report.NodeJson;
@@ -83,9 +84,9 @@ final class Routes {
             }
             case "/ws/values" -> ServerWebSocket.serve(exchange, subscribers, learner.log(), silenceNanosMax);
             case "/api/consumers" -> ok(exchange, learner.consumers().list());
-            case HttpStreamCalls.PATH -> bytes(exchange, new byte[] {(byte) learner.streamChecks().level()});
+            case HttpStreamCalls.PATH -> bytes(exchange, new byte[] {(byte) new StreamChecks(learner).level()});
             case "/peer/values" ->
-                    bytes(exchange, new BinaryPages(learner.log(), learner.streamChecks()).page(head.query()));
+                    bytes(exchange, new BinaryPages(learner.log(), new StreamChecks(learner)).page(head.query()));
             case "/peer/state" -> bytes(exchange, learner.states().newest());
             default -> peer(exchange);
         }
@@ -122,7 +123,7 @@ final class Routes {
                         body.text("exclude"), exchange::audit));
             }
             case HttpStreamCalls.PATH ->
-                    bytes(exchange, learner.streamChecks().check(exchange.head().query(), exchange.requestBody()));
+                    bytes(exchange, new StreamChecks(learner).check(exchange.head().query(), exchange.requestBody()));
             case "/actuator/backup" -> backup(exchange, JsonBody.of(exchange));
             default -> throw unknown(exchange.head());
         }

@@ -1,4 +1,4 @@
-package io.synod.node.learner;
+package io.synod.node.reading;
 
 import io.synod.learner.ConsumerPosition;
 import io.synod.learner.LogState;
@@ -8,11 +8,11 @@ import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.log.Selection;
 import io.synod.learner.storage.RecordDamagedException;
+import io.synod.node.learner.Consumers;
+import io.synod.node.learner.LearnerPart;
+import io.synod.node.learner.ReadPoints;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
-import io.synod.node.reading.ReadParameters;
-import io.synod.node.reading.ReadPosition;
-import io.synod.node.reading.ReadProblems;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
 import io.synod.protocol.stream.AppendFindings;
@@ -48,11 +48,11 @@ public final class StreamChecks {
     private final Consumers consumers;
     private final ReadPoints readPoints;
 
-    StreamChecks(DeliveredLog log, StreamIndex index, Consumers consumers, ReadPoints readPoints) {
-        this.log = log;
-        this.index = index;
-        this.consumers = consumers;
-        this.readPoints = readPoints;
+    public StreamChecks(LearnerPart learner) {
+        this.log = learner.log();
+        this.index = learner.index();
+        this.consumers = learner.consumers();
+        this.readPoints = learner.readPoints();
     }
 
     /** Returns the protocol level at which the log is read. Whoever asks is about to use streams, so the index begins. */
