@@ -152,6 +152,7 @@ class ObjectGraphTests {
     }
 
     @Test
+    @SuppressWarnings("JdkObsolete") // applications have linked lists, which must be stored too
     void aCollectionComesBackWithWhatItAllows() {
         town.lists.addAll(List.of(List.of("a"), new HashSet<>(Set.of("a")), new LinkedList<>(), Arrays.asList("a")));
 
