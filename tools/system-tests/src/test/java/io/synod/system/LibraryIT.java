@@ -252,12 +252,8 @@ class LibraryIT {
 
     private static final class Unsaveable implements Counter, Snapshots {
 
-        /** The first state is saved, since a copy that cannot save even that is refused at once. */
-        private boolean isUsed;
-
         @Override
         public long increment() {
-            isUsed = true;
             return 0;
         }
 
@@ -268,24 +264,20 @@ class LibraryIT {
 
         @Override
         public void save(OutputStream out) {
-            if (isUsed) {
-                throw new AssertionError("cannot save");
-            }
+            throw new AssertionError("cannot save");
         }
 
         @Override
         public void restore(InputStream in) {
-            isUsed = false;
+            throw new AssertionError("cannot restore");
         }
     }
 
     @Test
     @Timeout(60)
-    void anErrorStopsACopyAndItsCallersAreTold() {
+    void anObjectThatCannotBeSavedIsRefusedAtOnce() {
         try (Synod synod = connect()) {
-            Counter counter = synod.replicate("unsaveable", Counter.class, new Unsaveable()).call();
-
-            assertThatThrownBy(() -> IntStream.range(0, 10).forEach(_ -> counter.increment()))
+            assertThatThrownBy(() -> synod.replicate("unsaveable", Counter.class, new Unsaveable()))
                     .hasMessageContaining("cannot save");
         }
     }
