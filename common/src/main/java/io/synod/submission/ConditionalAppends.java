@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConditionalAppends {
 
-    /** No idempotency key is one byte outside of printable ASCII. */
+    /** Begins the key of an append that has no idempotency key. Idempotency keys are printable, so none begins with this byte. */
     private static final byte NO_KEY = 2;
 
     /** No log is restored in so short a time. */
@@ -106,7 +106,7 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Submits an append. It may wait for room, and for learners at the first call or if the positions are of a former log.
+     * Submits an append. It may wait for room, and for learners at the first call, if the positions are of a former log, or if no append was decided in the last two seconds.
      *
      * @param key the idempotency key, exactly if the append says that it has one
      * @param log the log that the append's positions are of; unknown for the present one

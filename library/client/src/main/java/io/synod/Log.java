@@ -87,7 +87,7 @@ public final class Log<T> {
 
     /**
      * Appends values with streams and headers, all or none, if the append's conditions hold. The first such call of a process waits until
-     * learners have said that the cluster has streams. An append that is tried again, because a condition was old, may come after later
+     * learners have said that the cluster has streams. After two seconds without an atomic append, the next one waits until a learner has checked its positions. An append that is tried again, because a condition was old, may come after later
      * values of the same thread.
      *
      * @return the position of the first value, or where it would have stood; the others follow it in the same instance. Or a

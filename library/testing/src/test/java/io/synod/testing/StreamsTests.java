@@ -37,8 +37,11 @@ class StreamsTests {
 
     /** A new leader has no time for the log until it has heard the acceptors' clocks. */
     private static void awaitTime(Log<String> log) {
-        await().until(
-                () -> log.stream().read(log.append("plain").join()).entries().getFirst().time().isAfter(Instant.EPOCH));
+        await().until(() -> timeOfNextValue(log).isAfter(Instant.EPOCH));
+    }
+
+    private static Instant timeOfNextValue(Log<String> log) {
+        return log.stream().read(log.append("plain").join()).entries().getFirst().time();
     }
 
     private static Throwable failureOf(CompletableFuture<Position> append) {
@@ -192,9 +195,8 @@ class StreamsTests {
         Log<String> log = synod.log(Codec.TEXT);
         awaitTime(log);
         log.append(Append.of("old").to("quiet")).join();
-        Thread.sleep(20);
-        Instant since = Instant.now();
-        Thread.sleep(20);
+        Instant since = log.stream("quiet").readLast(1).getFirst().time().plusMillis(1);
+        await().until(() -> timeOfNextValue(log).isAfter(since));
         try (LogReader<String> reader = log.stream("quiet").follow(since)) {
             Position last = log.append(Append.of("noise").to("loud")).join();
             await().until(() -> reader.pollEntry(Duration.ofMillis(20)) == null
