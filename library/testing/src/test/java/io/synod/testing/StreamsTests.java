@@ -199,8 +199,9 @@ class StreamsTests {
         await().until(() -> timeOfNextValue(log).isAfter(since));
         try (LogReader<String> reader = log.stream("quiet").follow(since)) {
             Position last = log.append(Append.of("noise").to("loud")).join();
-            await().until(() -> reader.pollEntry(Duration.ofMillis(20)) == null
-                    && last.isBefore(Objects.requireNonNullElse(reader.position(), last)));
+            while (!last.isBefore(Objects.requireNonNullElse(reader.position(), last))) {
+                assertThat(reader.pollEntry(Duration.ofMillis(20))).isNull();
+            }
             log.append(Append.of("new").to("quiet")).join();
             assertThat(Objects.requireNonNull(reader.pollEntry(Duration.ofSeconds(30))).value()).isEqualTo("new");
         }

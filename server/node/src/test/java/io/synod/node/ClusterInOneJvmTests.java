@@ -110,8 +110,10 @@ class ClusterInOneJvmTests {
     void anOperatorRemovesAReplicaAndTrimsWithoutIt() throws Exception {
         try (InProcessCluster cluster = new InProcessCluster(directory, REPLICAS)) {
             cluster.submit(100);
-            until(() -> cluster.node("replica-0").proposer().members().members().leader() >= 0);
-            int leader = cluster.node("replica-0").proposer().members().members().leader();
+            // A replica may still name a candidate that has lost the first election.
+            until(() -> leaderAt(cluster, 0) >= 0 && leaderAt(cluster, 0) == leaderAt(cluster, 1)
+                    && leaderAt(cluster, 0) == leaderAt(cluster, 2));
+            int leader = leaderAt(cluster, 0);
             MemberCalls members = cluster.node("replica-" + leader).proposer().members();
             String removed = "replica-" + (leader + 1) % 3;
 
@@ -126,5 +128,9 @@ class ClusterInOneJvmTests {
             assertThat(learner.trims().trim(String.valueOf(last), null, _ -> {}).instance()).isEqualTo(last);
             until(() -> cluster.acceptor("replica-" + leader).trimPoint() >= last);
         }
+    }
+
+    private static int leaderAt(InProcessCluster cluster, int replica) {
+        return cluster.node("replica-" + replica).proposer().members().members().leader();
     }
 }
