@@ -1,5 +1,12 @@
 package io.synod.benchmarks;
 
+import io.synod.benchmarks.harness.Jvm;
+import io.synod.benchmarks.load.LibraryTarget;
+import java.io.File;
+import java.io.File;
+import io.synod.benchmarks.harness.Jvm;
+import io.synod.benchmarks.load.LibraryTarget;
+
 import io.synod.benchmarks.harness.Alternation;
 import io.synod.benchmarks.harness.BenchCluster;
 import io.synod.benchmarks.harness.ClusterBenchmark;
@@ -40,6 +47,9 @@ final class CompareBenchmark extends ClusterBenchmark {
             description = "How often each point is measured. Default: ${DEFAULT-VALUE}.")
     private int turns = 3;
 
+    @Option(names = "--calls", description = "Calls a replicated object through each checkout's library, in place of 'synod bench'.")
+    private boolean calls;
+
     @Mixin
     private Timing timing = Timing.seconds(15, 10);
 
@@ -56,18 +66,30 @@ final class CompareBenchmark extends ClusterBenchmark {
     protected void run(Testbed testbed) throws IOException, InterruptedException {
         BenchCluster theirs = up(testbed, other.toAbsolutePath(), SECOND_CLUSTER, List.of(), Map.of());
         BenchCluster ours = up(testbed);
-        theirs.warm(Point.BUSY, timing.warmup().times(2));
+        if (!calls) {
+            // A new copy of an object reads the whole log, so its log is not filled with other values first.
+            theirs.warm(Point.BUSY, timing.warmup().times(2));
         ours.warm(Point.BUSY, timing.warmup().times(2));
+        }
         try (Results results = new Results("load", "values/s", "this", "other")) {
             for (int turn = 0; turn < turns; turn++) {
                 for (Point point : points) {
-                    LoadStarter here = longer -> ours.startBench(point, longer);
-                    LoadStarter there = longer -> theirs.startBench(point, longer);
+                    LoadStarter here = loadOf(testbed, Jvm.CHECKOUT, ours, point);
+                    LoadStarter there = loadOf(testbed, other, theirs, point);
                     results.addTurn(point.toString(), turn % 2 == 0
                             ? Alternation.run(timing, here, there)
                             : Alternation.run(timing, there, here).reversed());
                 }
             }
         }
+    }
+
+    private LoadStarter loadOf(Testbed testbed, Path checkout, BenchCluster cluster, Point point) {
+        if (!calls) {
+            return longer -> cluster.startBench(point, longer);
+        }
+        Path built = checkout.toAbsolutePath().resolve("tools/benchmarks/target");
+        Jvm jvm = new Jvm(Jvm.LIKE_BENCH.options(), built.resolve("classes") + File.pathSeparator + built.resolve("lib/*"));
+        return longer -> testbed.startLoad(jvm, LibraryTarget.class.getName(), point, longer, cluster.file(), "call");
     }
 }

@@ -51,6 +51,9 @@ final class IndexTable implements AutoCloseable {
     /** The search for a prefix looks at so many entries of a segment at most. A prefix that has more is found sooner in the log itself. */
     private static final int PREFIX_ENTRIES_MAX = 20_000;
 
+    /** Stands for the instances that cannot be read here. They may have values of any stream, so every reader must meet them. No stream has this name. */
+    private static final StreamFilter.Pattern DAMAGED = new StreamFilter.Pattern(Bytes.EMPTY, false);
+
     /** How much the log has before an instance, counted from where the index began. */
     record Totals(long instance, long values, long bytes) {}
 
@@ -69,6 +72,8 @@ final class IndexTable implements AutoCloseable {
     private final WriteBatch batch = new WriteBatch();
     private final RocksDB db;
     private final NavigableSet<Long> segments = new ConcurrentSkipListSet<>();
+    /** Few tables ever have an entry of {@link #DAMAGED}, and a search for none would visit every segment. */
+    private volatile boolean hasDamaged;
 
     IndexTable(Path directory) throws RocksDBException {
         // The blocks of the files' indexes live in the cache too, so memory does not grow with the number of streams.
@@ -88,6 +93,12 @@ final class IndexTable implements AutoCloseable {
             for (iterator.seek(key(SEGMENT, 0)); isAt(iterator, SEGMENT); iterator.next()) {
                 segments.add(ByteBuffer.wrap(iterator.key()).getLong(1));
             }
+        }
+        try {
+            hasDamaged = firstFrom(DAMAGED, 0) != Long.MAX_VALUE;
+        } catch (RocksDBException e) {
+            close();
+            throw e;
         }
     }
 
@@ -135,6 +146,12 @@ final class IndexTable implements AutoCloseable {
         batch.put(entry(segments.last(), stream, instance), NOTHING);
     }
 
+    /** Notes an instance that cannot be read. Every search stops there. */
+    void addDamaged(long instance) throws RocksDBException {
+        hasDamaged = true;
+        add(DAMAGED.name(), instance);
+    }
+
     void add(Totals totals) throws RocksDBException {
         batch.put(key(TOTALS, totals.instance),
                 ByteBuffer.allocate(2 * Long.BYTES).putLong(totals.values).putLong(totals.bytes).array());
@@ -163,8 +180,16 @@ final class IndexTable implements AutoCloseable {
         db.deleteFilesInRanges(db.getDefaultColumnFamily(), List.of(key(ENTRY, 0), key(ENTRY, kept)), false);
     }
 
-    /** Returns the first instance from one on that may have a value of a pattern; the greatest number if none that is indexed has. */
-    long firstFrom(StreamFilter.Pattern pattern, long instance) throws RocksDBException {
+    /** Returns the first instance from one on that may have a value of a filter; the greatest number if none that is indexed has. */
+    long firstFrom(StreamFilter filter, long instance) throws RocksDBException {
+        long first = hasDamaged ? firstFrom(DAMAGED, instance) : Long.MAX_VALUE;
+        for (StreamFilter.Pattern pattern : filter.patterns()) {
+            first = Math.min(first, firstFrom(pattern, instance));
+        }
+        return first;
+    }
+
+    private long firstFrom(StreamFilter.Pattern pattern, long instance) throws RocksDBException {
         try (RocksIterator iterator = db.newIterator()) {
             for (long segment : segments.tailSet(Objects.requireNonNullElse(segments.floor(instance), instance))) {
                 long found = search(iterator, segment, pattern, Math.max(instance, segment), true);
@@ -176,8 +201,16 @@ final class IndexTable implements AutoCloseable {
         return Long.MAX_VALUE;
     }
 
-    /** Returns the last instance up to one that may have a value of a pattern; 0 if none that is indexed has. */
-    long lastUpTo(StreamFilter.Pattern pattern, long instance) throws RocksDBException {
+    /** Returns the last instance up to one that may have a value of a filter; 0 if none that is indexed has. */
+    long lastUpTo(StreamFilter filter, long instance) throws RocksDBException {
+        long last = hasDamaged ? lastUpTo(DAMAGED, instance) : 0;
+        for (StreamFilter.Pattern pattern : filter.patterns()) {
+            last = Math.max(last, lastUpTo(pattern, instance));
+        }
+        return last;
+    }
+
+    private long lastUpTo(StreamFilter.Pattern pattern, long instance) throws RocksDBException {
         try (RocksIterator iterator = db.newIterator()) {
             long end = instance;
             for (long segment : segments.headSet(instance, true).descendingSet()) {

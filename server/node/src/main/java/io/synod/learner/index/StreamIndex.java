@@ -52,9 +52,6 @@ public final class StreamIndex implements AutoCloseable {
     /** A reader of a prefix asks the index only after so many instances without a value for it, and again after as many. */
     private static final int PREFIX_PATIENCE = 64;
 
-    /** Stands for the instances that cannot be read here. They may have values of any stream, so every reader must meet them. No stream has this name. */
-    private static final StreamFilter.Pattern DAMAGED = new StreamFilter.Pattern(Bytes.EMPTY, false);
-
     /** What lies between a position and the log's end. */
     public record Distance(long values, long bytes) {}
 
@@ -157,7 +154,7 @@ public final class StreamIndex implements AutoCloseable {
             try {
                 delivered = readOrNull(instance);
             } catch (RecordDamagedException e) {
-                opened.add(DAMAGED.name(), instance);
+                opened.addDamaged(instance);
                 continue;
             }
             if (delivered == null) {
@@ -275,25 +272,16 @@ public final class StreamIndex implements AutoCloseable {
         @Override
         public long firstFrom(long instance) {
             return !asks() ? instance : ask(instance, instance, (opened, indexed) -> {
-                long first = Math.min(indexed.end().instance(), opened.firstFrom(DAMAGED, instance));
-                for (StreamFilter.Pattern pattern : filter.patterns()) {
-                    first = Math.min(first, opened.firstFrom(pattern, instance));
-                }
-                // Retention may have dropped segments meanwhile, which the reader must be told.
+                long first = Math.min(indexed.end().instance(), opened.firstFrom(filter, instance));
+// Retention may have dropped segments meanwhile, which the reader must be told.
                 return instance < log.first() ? instance : first;
             });
         }
 
         @Override
         public long lastUpTo(long instance) {
-            return !asks() ? instance : ask(instance, instance, (opened, indexed) -> {
-                long last = Math.max(indexed.first() - 1, opened.lastUpTo(DAMAGED, instance));
-                for (StreamFilter.Pattern pattern : filter.patterns()) {
-                    last = Math.max(last, opened.lastUpTo(pattern, instance));
-                }
-                return last;
-            });
-        }
+            return !asks() ? instance : ask(instance, instance, (opened, indexed) -> Math.max(indexed.first() - 1, opened.lastUpTo(filter, instance)));
+}
     }
 
     /** Returns what lies at and after a position; null if that is not retained, or too much to count while the index is being made. */
