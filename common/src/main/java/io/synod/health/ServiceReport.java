@@ -38,6 +38,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
 
     private static final int CONSUMER_PERCENT_MAX = 50;
 
+    private static final String HALTED = "has halted (after an interrupted recover or restore, run that command again or restart the service)";
     private static final String ACCEPTOR = "/roles/acceptor/";
     private static final String PROPOSER = "/roles/proposer/";
     private static final List<String> LEARNER_RUNS = List.of("STARTING", "CURRENT", "BEHIND");
@@ -60,6 +61,9 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
     /** Returns what is wrong with the service, each as the rest of a sentence that begins with its name. */
     public List<String> complaints() {
         List<String> complaints = new ArrayList<>();
+        if (isHalted()) {
+            return List.of(HALTED);
+        }
         addUnlessEmpty(complaints, "failed: ", loopFailure());
         addUnlessEmpty(complaints, "has other keys than its file: ", view.text("/transport/keys/problem"));
         if (!votes() && !status().isEmpty()) {
@@ -85,6 +89,11 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         }
     }
 
+    /** A service whose loop has ended still shows the last views of its roles, which say nothing of the present. */
+    private boolean isHalted() {
+        return view.text("/loop/state").equals("stopped");
+    }
+
     /** Returns why the event loop failed; empty if it did not. */
     public String loopFailure() {
         return view.text("/loop/failure");
@@ -97,7 +106,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
 
     /** Returns whether the proposer leads, perhaps without taking new values yet. */
     boolean isLeader() {
-        return view.text(PROPOSER + "state").equals("LEADER");
+        return view.text(PROPOSER + "state").equals("LEADER") && !isHalted();
     }
 
     /** Returns the round of the proposer's ballot. A later election has a higher round. */
@@ -135,11 +144,14 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
 
     /** Returns whether the acceptor votes. */
     public boolean votes() {
-        return status().equals("VOTING");
+        return status().equals("VOTING") && !isHalted();
     }
 
     /** Returns why an acceptor that does not vote does not, as the rest of a sentence that begins with its name. */
     public String whyNoVotes() {
+        if (isHalted()) {
+            return HALTED;
+        }
         if (status().isEmpty()) {
             return absence == null ? "" : absence;
         }

@@ -1,5 +1,7 @@
 package io.synod.cli.cluster;
 
+import java.util.Comparator;
+
 import io.synod.cli.backup.Backup;
 import io.synod.cli.backup.FileSum;
 import io.synod.cli.shared.CommandFailure;
@@ -78,8 +80,13 @@ final class DistantNewLog {
         return begin(data);
     }
 
-    /** Continues from a backup, of which each learner gets a copy, and returns the members once they take values. */
-    Roster fromBackup(Backup backup) throws IOException {
+    /**
+     * Continues from a backup, of which each learner gets a copy.
+     *
+     * @param lastCheck runs just before the members halt, which may be long after this call began; it throws to leave them as they are
+     * @return the members, once they take values
+     */
+    Roster fromBackup(Backup backup, Runnable lastCheck) throws IOException {
         Map<String, FileSum> files = backup.files();
         order.put("bytes", files.values().stream().mapToLong(FileSum::bytes).sum());
         Function<Sighting, String> data = _ -> "backup";
@@ -91,6 +98,7 @@ final class DistantNewLog {
                 progress.line(learner.node() + " has the backup, and has read it");
             }
         }
+        lastCheck.run();
         return begin(data);
     }
 
@@ -108,7 +116,9 @@ final class DistantNewLog {
     private Roster begin(Function<Sighting, String> data) {
         members.forEach(member -> step(member, "halt", data,
                 "some services may be halted: run this command again, or restart them to go on as before"));
-        members.forEach(member -> step(member, "begin", data, "the new log has not begun: run this command again"));
+        // The log forms as soon as its last acceptor has begun, and no other member may still be halted then.
+        members.stream().sorted(Comparator.comparing(member -> member.node().type().hosts(RoleType.ACCEPTOR)))
+                .forEach(member -> step(member, "begin", data, "run this command again, unless 'synod status' says that the cluster takes values"));
         progress.line("the services start again; their former stores stay in former-* in their data directories");
         return awaitValues();
     }
@@ -150,13 +160,13 @@ final class DistantNewLog {
             String waitsFor = waitsFor(now);
             if (waitsFor == null) {
                 progress.clear();
+                progress.line("A new log knows no addresses from the former one. Give applications and client-services the present cluster file if theirs lacks a member.");
                 return now;
             }
             if (System.nanoTime() - endNanos > 0) {
-                throw new CommandFailure(ExitStatus.UNKNOWN,
-                        "the new log takes no values after " + START_MAX.toSeconds()
-                                + " s: " + waitsFor
-                                + " The logs of the services say why, and this command can be run again");
+                throw new CommandFailure(ExitStatus.UNKNOWN, ClusterState.ofMembers(now).report().takesValues()
+                        ? "the new log takes values, so do not run this command again, but it is not complete: " + waitsFor + " The logs of the services say why"
+                        : "the new log takes no values after " + START_MAX.toSeconds() + " s: " + waitsFor + " The logs of the services say why, and this command can be run again");
             }
             progress.state(waitsFor);
         }

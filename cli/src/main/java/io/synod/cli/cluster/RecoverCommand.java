@@ -89,6 +89,7 @@ public final class RecoverCommand implements Callable<Integer> {
                     "the cluster takes values, so it needs no new log: ./synod status says what to do",
                     elsewhere.file()));
         }
+        requireSilentIfLeftOut(first);
         found.requireRecoverable();
         requireYes(found, leftOut(first));
         Remains remains = atRest(() -> remains(elsewhere.roster()));
@@ -130,10 +131,20 @@ public final class RecoverCommand implements Callable<Integer> {
         return member.hasView() || member.node().type() == NodeType.PROPOSER;
     }
 
+    /** A member that refuses to answer still runs, and would go on in the former log. */
+    private static void requireSilentIfLeftOut(Roster roster) {
+        for (Sighting member : roster.members()) {
+            if (!stays(member) && !member.isSilent()) {
+                throw new CommandFailure(ExitStatus.REFUSED, "nothing was done: " + member.node() + " at " + member.http() + " "
+                        + member.answer().problem() + ". It runs, so it cannot be left out of a new log: mend it, or stop it for good");
+            }
+        }
+    }
+
     private static List<String> leftOut(Roster roster) {
         return roster.members().stream().filter(member -> !stays(member))
                 .map(member -> "left out of the new log, since it does not answer: " + member.node()
-                        + "; synod members add brings another")
+                        + "; it must never start with its data again, or it may continue the former log; synod members add brings another")
                 .toList();
     }
 

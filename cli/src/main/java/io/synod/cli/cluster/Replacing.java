@@ -79,6 +79,7 @@ final class Replacing {
         String put = next + "=" + address;
         boolean hasFormer = MembersCalls.isMember(before, former.toString());
         if (next.equals(former) && hasFormer) {
+            requireMovedOrEmpty(former, address);
             return change(put, null);
         }
         if (MembersCalls.isMember(before, next.toString())) {
@@ -87,6 +88,7 @@ final class Replacing {
                 throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: " + next
                         + " is a member already; if it was added for " + former + ", members remove does the rest");
             }
+            progress.line("nothing was changed: " + former + " is no member, and " + next + " is one already");
             return before;
         }
         if (!hasFormer) {
@@ -100,9 +102,24 @@ final class Replacing {
             // One change never counts both, so the quorums stay as they are, and nothing waits for a member that is dead.
             return change(put, former);
         }
-        progress.line(next + " is added first, since it can take the log only from " + former);
-        members.change(Map.of("put", put));
+        progress.line(next + " is added first, since it can take the log only from " + former + ". If this command is interrupted after that, members remove does the rest");
+        try {
+            members.change(Map.of("put", put));
+        } catch (CommandFailure e) {
+            throw e.status() != ExitStatus.UNKNOWN ? e : new CommandFailure(e.status(), "it is not known whether " + next + " was added in full. When 'synod members' lists it and waits for nothing, remove " + former + " by 'synod members remove'", e);
+        }
         return change(null, former);
+    }
+
+    /** A member that works where it is would take its own place, and the operator would then switch it off as the former host. */
+    private void requireMovedOrEmpty(NodeId member, PeerAddress address) {
+        Roster roster = members.roster();
+        for (Sighting present : roster.members()) {
+            boolean hasLostData = member.type().hosts(RoleType.ACCEPTOR) && !present.view().at("/roles/acceptor/status").asString("").equals("VOTING");
+            if (present.node().equals(member) && present.udp().equals(address) && present.hasView() && !hasLostData) {
+                throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: the service at " + address + " is " + member + " itself; name the host that is to take its place");
+            }
+        }
     }
 
     private JsonNode change(@Nullable String put, @Nullable NodeId removed) {

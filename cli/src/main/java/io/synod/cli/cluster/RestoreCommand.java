@@ -117,7 +117,7 @@ public final class RestoreCommand implements Callable<Integer> {
             Roster roster = elsewhere.roster();
             requireRestorable(roster, note);
             Roster now = new DistantNewLog(roster, roster.members(), continuation, elsewhere.calls(), progress)
-                    .fromBackup(source);
+                    .fromBackup(source, () -> requireRestorable(elsewhere.roster(), note));
             Site.follow(elsewhere.file(), now, progress::line);
             ClusterState.ofMembers(now).print(spec.commandLine().getOut());
             RecoverCommand.sayContinued(continuation, progress);

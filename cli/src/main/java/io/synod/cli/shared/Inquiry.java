@@ -162,9 +162,15 @@ final class Inquiry {
             // Until members change, each node has its own list of proposers and learners, and so has the file.
             named.stream()
                     .filter(node -> node.type() == NodeType.PROPOSER || node.type() == NodeType.LEARNER)
-                    .filter(node -> !isAnother(asInFile(node).http(), node)).forEach(nodes::add);
+                    .filter(node -> !isAnother(asInFile(node).http(), node)).filter(node -> mayBeInLogOf(informed, node)).forEach(nodes::add);
         }
         return nodes;
+    }
+
+    /** A log that continues another begins with the first membership again, and the file may name nodes that had left the former log. */
+    private boolean mayBeInLogOf(JsonNode informed, NodeId node) {
+        JsonNode continues = informed.at("/cluster/continues");
+        return continues.asString("").isEmpty() || continues.equals(asInFile(node).view().at("/cluster/continues"));
     }
 
     /**

@@ -290,12 +290,20 @@ public final class Site {
             return present;
         }
         Path named = path.resolve(address.host().replace(':', '_'));
+        Path moved = null;
         for (Map.Entry<Integer, Path> other : folders.entrySet()) {
             if (other.getValue().equals(named) && cluster.replicas.containsKey(other.getKey())) {
                 named = named.resolveSibling(named.getFileName() + "-" + id);
             } else if (other.getValue().equals(named) || other.getKey() == id) {
-                Files.delete(other.getValue().resolve("replica-" + other.getKey() + ".yml"));
+                // The operator's settings are never deleted. Those of a replica that has moved go along with it.
+                Path own = other.getValue().resolve("replica-" + other.getKey() + ".yml");
+                Path former = Disk.unused(own.resolveSibling("former-" + own.getFileName()));
+                Files.move(own, former);
+                moved = other.getKey() == id ? former : moved;
             }
+        }
+        if (moved != null) {
+            SecretFile.create(named.resolve("replica-" + id + ".yml"), Files.readString(moved));
         }
         return named;
     }

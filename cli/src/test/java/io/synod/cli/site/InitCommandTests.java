@@ -102,4 +102,17 @@ class InitCommandTests {
             assertThat(site().resolve("127.0.0.1/replica.yml")).content().contains("debug");
         }
     }
+
+    @Test
+    void theSettingsOfAReplicaFollowItToAnotherHost() throws IOException {
+        try (StubMember first = new StubMember(0); StubMember moved = new StubMember(1)) {
+            assertThat(init(first.udp(), moved.udp().replace("127.0.0.1", "127.0.0.2"))).isZero();
+            Files.writeString(site().resolve("127.0.0.2/replica-1.yml"), "paxos.log.verbosity: debug\n");
+            first.knows(2, first, moved).at("/cluster/members").putArray("placed").add("replica-1");
+
+            assertThat(init("--refresh")).as("%s", err).isZero();
+
+            assertThat(site().resolve("127.0.0.1-1/replica-1.yml")).content().contains("debug");
+        }
+    }
 }

@@ -27,6 +27,8 @@ public final class NewLogNote {
     private static final String SUPERSEDES_CONTINUES = "supersedes.continues";
     private static final String SUPERSEDES_MEMBERS = "supersedes.members";
     private static final String SEPARATOR = ";";
+    /** Marks a note with which the node has not started yet. */
+    private static final String UNUSED = "unused";
 
     private NewLogNote() {}
 
@@ -36,7 +38,7 @@ public final class NewLogNote {
     }
 
     /**
-     * Returns the properties in which a node's note wins over its configuration; none without a note.
+     * Returns the properties in which a node's note wins over its configuration; none without a note. At the first start after the note was written, the note is extended to supersede what is configured now.
      *
      * @param configured the node as its configuration alone describes it
      * @throws StoreUnusableException if the note cannot be read
@@ -45,11 +47,14 @@ public final class NewLogNote {
         Map<String, String> overrides = new LinkedHashMap<>();
         try {
             Properties note = read(file(configured));
+            if (note.containsKey(UNUSED)) {
+                // The configuration on the disk may have changed while the node ran, and is older than the note all the same.
+                write(configured, logOf(note), false);
+                note = read(file(configured));
+            }
             if (!note.isEmpty()) {
-                NewLog log = NewLog.parse(note.getProperty("continues", ""), note.getProperty("members", ""),
-                        Integer.parseInt(note.getProperty("phase1", "")),
-                        Integer.parseInt(note.getProperty("phase2", "")));
-                if (superseded(note, SUPERSEDES_CONTINUES).contains(continuation(configured))) {
+                NewLog log = logOf(note);
+if (superseded(note, SUPERSEDES_CONTINUES).contains(continuation(configured))) {
                     overrides.putAll(log.continuationProperty());
                 }
                 if (superseded(note, SUPERSEDES_MEMBERS).contains(members(configured))) {
@@ -64,12 +69,21 @@ public final class NewLogNote {
         }
     }
 
+    private static NewLog logOf(Properties note) {
+        return NewLog.parse(note.getProperty("continues", ""), note.getProperty("members", ""),
+                Integer.parseInt(note.getProperty("phase1", "")), Integer.parseInt(note.getProperty("phase2", "")));
+    }
+
     /**
      * Writes the note, which is durable on return.
      *
      * @param running the node as it has run, with what a former note said
      */
     static void write(NodeDescription running, NewLog log) throws IOException {
+        write(running, log, true);
+    }
+
+    private static void write(NodeDescription running, NewLog log, boolean isUnused) throws IOException {
         Path file = file(running);
         Properties former = read(file);
         Files.createDirectories(file.getParent());
@@ -77,7 +91,7 @@ public final class NewLogNote {
                 "# Written for synod recover or synod restore. It wins over the configured values that it supersedes.",
                 "continues=" + log.continuation(), "members=" + NewLog.text(log.members()), "phase1=" + log.phase1(),
                 "phase2=" + log.phase2(), supersedes(former, SUPERSEDES_CONTINUES, continuation(running)),
-                supersedes(former, SUPERSEDES_MEMBERS, members(running))));
+                supersedes(former, SUPERSEDES_MEMBERS, members(running)), isUnused ? UNUSED + "=true" : "# The node has started with this note."));
     }
 
     private static Properties read(Path file) throws IOException {

@@ -133,4 +133,14 @@ class NewLogsTests {
         Files.writeString(NewLogNote.file(configured()), "continues=what\n");
         assertThatThrownBy(() -> NewLogNote.overrides(configured())).isInstanceOf(StoreUnusableException.class);
     }
+
+    @Test
+    void aConfigurationThatWasChangedWhileTheNodeRanIsSupersededToo() throws IOException {
+        NewLogNote.write(configured(), log(FIRST));
+        NodeDescription onDisk = configured("cluster.replicas=" + String.join(",", addresses));
+
+        for (int start = 0; start < 2; start++) {
+            assertThat(NewLogNote.overrides(onDisk)).containsEntry(REPLICAS, addresses.get(0) + ",-," + addresses.get(2));
+        }
+    }
 }
