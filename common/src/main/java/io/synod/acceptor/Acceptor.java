@@ -286,6 +286,8 @@ public class Acceptor implements Role {
                 promise(ballot, effects);
                 // Once a ballot: a candidate that repeats its prepare and gets no answer must not hold the others off.
                 leader.promised(ballot, nowNanos);
+                // A proposer that has just started would otherwise lead before it has a time for its first values.
+                sendClockReading(nowNanos, effects);
             }
             pages.send(from.node(), promised, prepare.from(), watermark, effects);
         }
@@ -385,6 +387,10 @@ public class Acceptor implements Role {
         effects.send(registrations.forBeacons(), new AcceptorBeacon(formation.own(), formation.logId(),
                 formation.status(), promised, leader.ballot(), leader.silentMicros(nowNanos), accepted.trimPoint(),
                 watermark, highestAccepted(), accepted.stored(), accepted.isNearlyFull()));
+        sendClockReading(nowNanos, effects);
+    }
+
+    private void sendClockReading(long nowNanos, Effects effects) {
         long millis = wallClock.applyAsLong(nowNanos);
         if (millis > 0 && millis <= ClockReading.MILLIS_MAX && memberships != null
                 && memberships.newest().level() >= Levels.LINKS) {

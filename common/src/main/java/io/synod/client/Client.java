@@ -73,6 +73,7 @@ public final class Client implements Role {
     private Links links = Links.NONE;
     private Learner learner;
     private boolean learnerStarted;
+    private LogId startedIn = LogId.UNKNOWN;
     private long learnerRestartNanos = Long.MAX_VALUE;
     private boolean away;
     private boolean follows;
@@ -387,6 +388,10 @@ public final class Client implements Role {
             case LearnerStarted started -> {
                 learnerStarted = true;
                 locator.useLog(started.logId());
+                if (startedIn.isKnown() && !startedIn.equals(started.logId())) {
+                    lanes.forEach(lane -> lane.onOtherLog(effects));
+                }
+                startedIn = started.logId();
                 effects.output(started);
             }
             case LearnerStopped stopped -> {

@@ -158,6 +158,13 @@ final class Lane {
         reset();
     }
 
+    /** The client has begun in another log. No session is open then, so every value without an outcome waits. */
+    void onOtherLog(Effects effects) {
+        if (outstanding.blocks().isEmpty()) {
+            outstanding.refuseWaitingAppends(effects);
+        }
+    }
+
     private void reset() {
         state = State.IDLE;
         session = NO_SESSION;

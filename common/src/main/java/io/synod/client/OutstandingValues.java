@@ -1,5 +1,7 @@
 package io.synod.client;
 
+import io.synod.protocol.stream.AtomicAppend;
+
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.EntryWriter;
@@ -344,6 +346,17 @@ final class OutstandingValues {
             advance(count);
             submission = waiting.peekFirst();
         }
+    }
+
+    /** Refuses the waiting values up to the last append among them, because its positions may be of the log that has just ended (rule T11). */
+    void refuseWaitingAppends(Effects effects) {
+        long endSerial = 0;
+        for (Submission submission : waiting) {
+            if (submission.key != null && AtomicAppend.read(submission.next()) != null) {
+                endSerial = submission.firstSerial + submission.count;
+            }
+        }
+        refuseWaiting(endSerial, effects);
     }
 
     private long oldestSerial() {

@@ -137,7 +137,9 @@ public final class ConditionalAppends {
         Bytes named = key != null ? key : Bytes
                 .wrap(ByteBuffer.allocate(1 + Long.BYTES).put(NO_KEY).putLong(numbers.incrementAndGet()).array());
         submitter.submit(append.toBytes(), named, result -> {
-            if (isConflict(result)) {
+            // Before its deadline an append comes back unsent only if the log has changed while it waited.
+            boolean isOfFormerLog = isRefused(result, RefusalReason.NOT_SENT) && System.nanoTime() - endNanos < 0;
+            if (isOfFormerLog || isRefused(result, RefusalReason.CONFLICT)) {
                 explainSoon(append, key, log, endNanos, outcome);
             } else {
                 if (result instanceof ValueOutcome.Decided) {
@@ -148,8 +150,8 @@ public final class ConditionalAppends {
         });
     }
 
-    private static boolean isConflict(ValueOutcome result) {
-        return result instanceof ValueOutcome.Refused refused && refused.reason() == RefusalReason.CONFLICT;
+    private static boolean isRefused(ValueOutcome result, RefusalReason reason) {
+        return result instanceof ValueOutcome.Refused refused && refused.reason() == reason;
     }
 
     /** The submitter has given the append's room back by now, so the appends that wait for an explanation have a bound of their own. */
@@ -183,7 +185,7 @@ public final class ConditionalAppends {
             } else {
                 // What was found may be the work of another copy under this key, which held after this one was refused (rules T4, T7).
                 submitter.submit(append.toBytes(), key, result -> outcome
-                        .accept(isConflict(result) ? conflicting : new AppendOutcome.Submitted(result)));
+                        .accept(isRefused(result, RefusalReason.CONFLICT) ? conflicting : new AppendOutcome.Submitted(result)));
             }
         } catch (StreamCalls.ImpossibleException e) {
             outcome.accept(e.outcome());

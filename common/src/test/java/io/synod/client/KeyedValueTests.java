@@ -1,5 +1,8 @@
 package io.synod.client;
 
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Place;
+
 import static io.synod.client.ScriptedCluster.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -115,5 +118,17 @@ class KeyedValueTests {
         submitAndDecide("k", "a");
         cluster.stop();
         assertThat(cluster.outputs).singleElement().isInstanceOf(ClientOutput.Unknown.class);
+    }
+
+    @Test
+    void t11AnAppendThatWaitsWhileTheLogChangesIsNotSentToTheNewLog() {
+        ScriptedCluster idle = ScriptedCluster.open(SETTINGS);
+        idle.beginOtherLog();
+        Bytes append = AtomicAppend.of(true, List.of(), List.of(), List.of(new AtomicAppend.Condition("s", new Place(40, 0)))).toBytes();
+        var unused = idle.client.submit(0, ValueKey.of(Bytes.ofUtf8("k"), append), append, idle.nowNanos());
+
+        idle.pass(3_000);
+
+        assertThat(idle.outputs).contains(new ClientOutput.Refused(0, 1, 1, RefusalReason.NOT_SENT));
     }
 }

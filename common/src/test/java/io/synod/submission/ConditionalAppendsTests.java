@@ -210,4 +210,9 @@ class ConditionalAppendsTests {
         learner.level = Levels.OLDEST;
         isImpossible(submit(null), Obstacle.NOT_UPGRADED, "synod upgrade");
     }
+
+    @Test
+    void t11AnAppendThatComesBackUnsentIsHeldAgainstTheNewLog() throws InterruptedException {
+        assertThat(submit(null, new ValueOutcome.Refused(RefusalReason.NOT_SENT), DECIDED)).isEqualTo(HELD);
+    }
 }

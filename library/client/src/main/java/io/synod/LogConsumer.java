@@ -1,5 +1,8 @@
 package io.synod;
 
+import io.synod.submission.ConsumerPace;
+import io.synod.submission.ConsumerPace;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -19,12 +22,6 @@ public final class LogConsumer<T> implements AutoCloseable {
     private static final Duration WAIT = Duration.ofMillis(200);
     private static final long MOVE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Each move is an instance itself, so a consumer that has found nothing moves only past this many. */
-    private static final long IDLE_INSTANCES = 64;
-
-    /** After this time it moves anyway, so that retention by age does not pass it on a quiet log. */
-    private static final long IDLE_NANOS = TimeUnit.HOURS.toNanos(1);
-
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Log<T> log;
@@ -33,7 +30,7 @@ public final class LogConsumer<T> implements AutoCloseable {
     private volatile @Nullable LogReader<T> reader;
     private volatile boolean closed;
     private @Nullable Position stored;
-    private long storedNanos = System.nanoTime();
+    private final ConsumerPace pace = new ConsumerPace(System.nanoTime());
 
     LogConsumer(Log<T> log, String name, List<String> streams) {
         this.log = log;
@@ -140,10 +137,9 @@ public final class LogConsumer<T> implements AutoCloseable {
 
     private void store(boolean hasHandled, @Nullable Position reached) {
         Position before = stored;
-        if (reached != null
-                && (hasHandled || before == null || reached.instance() - before.instance() > IDLE_INSTANCES
-                        || System.nanoTime() - storedNanos > IDLE_NANOS)) {
-            storedNanos = System.nanoTime();
+        long nowNanos = System.nanoTime();
+        if (reached != null && (hasHandled || before == null || pace.isIdleMoveDue(reached.instance() - before.instance(), nowNanos))) {
+            pace.moved(!hasHandled, nowNanos);
             var unused = move(Append.empty(), reached);
         }
     }

@@ -1,5 +1,8 @@
 package io.synod.cli.log;
 
+import io.synod.submission.ConsumerPace;
+import io.synod.submission.ConsumerPace;
+
 import io.synod.protocol.stream.Place;
 import java.util.concurrent.TimeUnit;
 
@@ -8,18 +11,14 @@ final class ConsumerProgress implements LogPrinter.Progress {
 
     private static final long MOVE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Each move is an instance itself, so a consumer that has printed nothing moves only past this many. */
-    private static final long IDLE_INSTANCES = 64;
-
-    /** After this time it moves anyway, so that retention by age does not pass it on a quiet log. */
-    private static final long IDLE_NANOS = TimeUnit.HOURS.toNanos(1);
-
+    
     private final StreamClient client;
     private final String name;
     private Place stored;
     private Place reached = Place.NOWHERE;
     private boolean hasPrinted;
     private long movedNanos = System.nanoTime();
+    private final ConsumerPace pace = new ConsumerPace(movedNanos);
 
     ConsumerProgress(StreamClient client, String name) throws InterruptedException {
         this.client = client;
@@ -36,8 +35,8 @@ final class ConsumerProgress implements LogPrinter.Progress {
     public void reached(Place next, boolean printed) throws InterruptedException {
         reached = next;
         hasPrinted |= printed;
-        boolean isWorthIt = hasPrinted || stored.isNowhere() || next.instance() - stored.instance() > IDLE_INSTANCES;
-        if (System.nanoTime() - movedNanos > (isWorthIt ? MOVE_NANOS : IDLE_NANOS)) {
+        long nowNanos = System.nanoTime();
+        if (hasPrinted || stored.isNowhere() ? nowNanos - movedNanos > MOVE_NANOS : pace.isIdleMoveDue(next.instance() - stored.instance(), nowNanos)) {
             store();
         }
     }
@@ -47,7 +46,8 @@ final class ConsumerProgress implements LogPrinter.Progress {
             client.move(name, stored, reached);
             stored = reached;
         }
-        hasPrinted = false;
         movedNanos = System.nanoTime();
+        pace.moved(!hasPrinted, movedNanos);
+        hasPrinted = false;
     }
 }

@@ -1,5 +1,8 @@
 package io.synod.spring;
 
+import io.synod.submission.ConsumerPace;
+import io.synod.submission.ConsumerPace;
+
 import io.synod.ConflictException;
 import io.synod.Log;
 import io.synod.LogReader;
@@ -47,9 +50,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     private static final long RETRY_MILLIS_MAX = 10_000;
     private static final Duration STOP_WAIT = Duration.ofSeconds(20);
 
-    /** Storing a position may take an instance itself, so an adapter that has found nothing stores it only past this many. */
-    private static final long IDLE_INSTANCES = 64;
-
+    
     private final Log<T> log;
     private final Bookmark bookmark;
     private final String key;
@@ -164,6 +165,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
 
         private final CountDownLatch ended = new CountDownLatch(1);
         private volatile @Nullable LogReader<T> reader;
+        private final ConsumerPace pace = new ConsumerPace(System.nanoTime());
 
         /** Where the adapter reads on; null if the bookmark says so. */
         private @Nullable Position next;
@@ -223,6 +225,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
                     if (entry != null) {
                         sendMessage(messageOf(entry));
                         next = entry.position().next();
+                        pace.moved(false, storedNanos);
                         isStored = false;
                     } else if (isStored && ended.getCount() > 0) {
                         keepUp(from.position());
@@ -240,7 +243,8 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
         /** Moves on past what was searched in vain. Otherwise retention would pass the reader of a quiet stream, and a consumer would seem behind. */
         private void keepUp(@Nullable Position searched) {
             if (searched != null && (isFiltered || bookmark instanceof Bookmark.InLog<?>)
-                    && (stored == null || searched.instance() - stored.instance() > IDLE_INSTANCES)) {
+                    && (stored == null || pace.isIdleMoveDue(searched.instance() - stored.instance(), System.nanoTime()))) {
+                pace.moved(true, System.nanoTime());
                 next = searched;
                 isStored = false;
             }

@@ -35,11 +35,6 @@ import org.junit.jupiter.api.Timeout;
 @SynodTest(members = 3)
 class StreamsTests {
 
-    /** A new leader has no time for the log until it has heard the acceptors' clocks. */
-    private static void awaitTime(Log<String> log) {
-        await().until(() -> timeOfNextValue(log).isAfter(Instant.EPOCH));
-    }
-
     private static Instant timeOfNextValue(Log<String> log) {
         return log.stream().read(log.append("plain").join()).entries().getFirst().time();
     }
@@ -52,7 +47,7 @@ class StreamsTests {
     void aStreamHasItsOwnValuesWithTheirHeadersAndTheLogsTime(Synod synod) throws InterruptedException {
         Log<String> log = synod.log(Codec.TEXT);
         Instant before = Instant.now().minusSeconds(1);
-        awaitTime(log);
+        assertThat(timeOfNextValue(log)).as("the time of a log's first value").isAfter(before);
         Position first = log.append(Append.of("booked").to("booking-17", "show-3").header("type", "Booked ü")).join();
         log.append(Append.of("other").to("booking-170")).join();
         log.append(Append.of("paid").to("booking-17")).join();
@@ -193,7 +188,7 @@ class StreamsTests {
     @Test
     void aFilteredReaderKeepsUpWithValuesOfOtherStreams(Synod synod) throws InterruptedException {
         Log<String> log = synod.log(Codec.TEXT);
-        awaitTime(log);
+        
         log.append(Append.of("old").to("quiet")).join();
         Instant since = log.stream("quiet").readLast(1).getFirst().time().plusMillis(1);
         await().until(() -> timeOfNextValue(log).isAfter(since));
