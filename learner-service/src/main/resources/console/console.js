@@ -116,11 +116,11 @@ function tables(cluster) {
   }), cluster.clientServices === 0
     && 'No client-service is configured here (paxos.learner.client-services), so nothing can be submitted from this page.');
   const keeping = withRole(cluster, 'learner').map((l) => ({ ...l, role: l.view?.log })).filter((l) => l.role);
-  table('kept', ['', 'first instance', 'its time', 'keeps at most', 'disk free'], keeping, ({ node, role: log }) => ({
+  table('kept', ['', 'first instance', 'its time', 'keeps at most', 'disk used', 'disk free'], keeping, ({ node, role: log }) => ({
     cells: [node, count(log.firstInstance), clock(log.firstTime),
       [log.retentionBytes && size(log.retentionBytes), log.retentionInstances && `${count(log.retentionInstances)} instances`,
         log.retentionAgeMillis && age(log.retentionAgeMillis)].filter(Boolean).join(', ') || 'everything',
-      log.freeBytes == null ? 'in memory' : size(log.freeBytes)],
+      log.usedBytes == null ? '' : size(log.usedBytes), log.freeBytes == null ? 'in memory' : size(log.freeBytes)],
   }));
 }
 

@@ -1,5 +1,8 @@
 package io.synod.node.learner;
 
+import io.synod.runtime.StorageState;
+import io.synod.runtime.StorageState;
+
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.LogSearch;
 import io.synod.learner.storage.LearnerStore;
@@ -70,9 +73,10 @@ public final class LogSummaries {
             long millis = LogSearch.millisFrom(log, log.first());
             Comparator<Consumers.Described> urgency = Comparator.comparingDouble(Consumers.Described::retentionUsed)
                     .thenComparingLong(Consumers.Described::instancesBehind);
+            StorageState disk = store.state();
             recent = new Recent(new LogSummary(log.first(),
                     millis == 0 || millis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(millis).toString(),
-                    store.state().directory() == null ? null : store.freeBytes(), limit(retention.bytesMax()),
+                    disk.directory() == null ? null : disk.usedBytes(), disk.directory() == null ? null : disk.freeBytes(), limit(retention.bytesMax()),
                     limit(retention.instancesMax()), limit(retention.ageMillisMax()),
                     all.size(), all.stream().sorted(urgency.reversed()).limit(CONSUMERS_SHOWN).toList()), all);
         } catch (InterruptedException | RuntimeException e) {
