@@ -116,7 +116,7 @@ record ClusterState(List<ServiceState> services, Quorums quorums, List<ServiceNa
     /**
      * Sees that the programs here can work with what runs. Later versions find that out by themselves, by their datagrams.
      *
-     * @throws CommandFailure if a process names no protocol level, as in commit 19f5f1d
+     * @throws CommandFailure if a process names no protocol level, as in version 0.1
      */
     void requireKnownProtocol() {
         services.stream().filter(ServiceState::namesNoProtocol).findFirst().ifPresent(service -> {

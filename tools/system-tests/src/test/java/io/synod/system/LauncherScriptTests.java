@@ -169,7 +169,7 @@ class LauncherScriptTests {
         assertThat(notes("maven").lines()).hasSize(3);
     }
 
-    /** After a pull and before a build. The command line was part of the client-service, and in commit 19f5f1d another class. */
+    /** After a pull and before a build. The command line was part of the client-service, and in version 0.1 another class. */
     @Test
     void aClusterOfTheBuildBeforeIsStoppedByItsOwnCommandLine() throws Exception {
         Path earlier = temporary.resolve("my synod/client-service/target/launch/synod-client-service-1-exec.jar");
