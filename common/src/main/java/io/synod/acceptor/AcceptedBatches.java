@@ -15,22 +15,25 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was accepted above the trim point, and whether there is room for more. All batches are in memory, or only the newest ones if a
- * store has them too ({@link BatchMemory}).
+ * Holds the batches that were accepted above the trim point, and knows whether there is room for more. All batches are
+ * in memory, unless a store has them too: then only the newest ones are ({@link BatchMemory}).
  */
 final class AcceptedBatches {
 
     private static final double NEARLY_FULL = 0.75;
-    /** How many instances a change of members needs beyond the bound: until it takes over, and as many for the next. */
+    /**
+     * How many instances a change of members may use beyond {@link #instancesMax}: enough for the new members to take
+     * over, and as many again for the next change.
+     */
     private static final int CHANGE_INSTANCES = 2 * Memberships.ALPHA;
 
     private final int instancesMax;
     private final long bytesMax;
     private final AcceptedPages pages;
-    /** Null where everything stays in memory. */
+    /** Null if there is no store to read from, so that all batches stay in memory. */
     private final @Nullable BatchMemory memory;
     private long trimPoint;
-    /** Nothing is accepted at or below this instance: others decided there (rule M8). */
+    /** Nothing is accepted at or below this instance, because former members decided those instances (rule M8). */
     private long floor;
     private long highest;
     private boolean diskNearlyFull;
@@ -47,10 +50,10 @@ final class AcceptedBatches {
 
     /**
      * @param instancesMax how far above the trim point an instance may be
-     * @param bytesMax at how many stored bytes no instance above the highest is taken
+     * @param bytesMax how many bytes may be stored before instances above the highest one are refused
      * @param trimPoint the trim point to begin with
-     * @param store reads back what is not in memory; null if everything stays there
-     * @param cachedBytesMax how many bytes stay in memory beside a store
+     * @param store reads back the batches that are not in memory; null if all batches stay in memory
+     * @param cachedBytesMax how many bytes of batches stay in memory if there is a store
      */
     AcceptedBatches(int instancesMax, long bytesMax, long trimPoint, @Nullable StoredBatches store,
             long cachedBytesMax) {
@@ -71,7 +74,10 @@ final class AcceptedBatches {
         return highest;
     }
 
-    /** Accepts only after an instance; room is counted from there, since what lies below is not stored here. */
+    /**
+     * Records that this acceptor votes only after {@code instance}. Room is counted from that instance, because the
+     * earlier instances are not stored here.
+     */
     void beginAfter(long instance) {
         floor = instance;
     }
@@ -85,7 +91,7 @@ final class AcceptedBatches {
         return pages.stored();
     }
 
-    /** How many bytes they take, {@link AcceptedPages#INSTANCE_OVERHEAD_BYTES} for each included. */
+    /** How many bytes the stored instances take, {@link AcceptedPages#INSTANCE_OVERHEAD_BYTES} for each included. */
     long bytes() {
         return pages.bytes();
     }
@@ -95,13 +101,14 @@ final class AcceptedBatches {
         return memory == null ? pages.bytes() : memory.bytes();
     }
 
-    /** Whether something was accepted in an instance, and is not trimmed. */
+    /** Whether a batch was accepted in an instance and has not been trimmed. */
     boolean has(long instance) {
         return instance > trimPoint && instance <= highest && pages.batchBytes(instance) >= 0;
     }
 
     /**
-     * Whether {@link #get} may be asked for an instance now. Otherwise so much was read back in this round that who asks must ask again.
+     * Whether {@link #get} may be called for an instance now. If not, this round has read as much from the store as it
+     * may, and the node that wants the instance must ask again.
      */
     boolean isAtHand(long instance) {
         return memory == null || !has(instance) || pages.inMemory(instance) != null || memory.mayRead(instance);
@@ -122,9 +129,10 @@ final class AcceptedBatches {
     }
 
     /**
-     * Returns whether there is room for a batch. What fills a gap below the highest instance may pass the bound of bytes by a quarter, and
-     * that of instances below a change of members: without it learners could not continue, nothing could be trimmed, and there would never be
-     * room again.
+     * Returns whether there is room for a batch. A batch that fills a gap below the highest instance may exceed the
+     * byte limit by a quarter. It may also exceed the instance limit, since a change of members can put the highest
+     * instance beyond that limit. If such a batch were refused, learners could not continue, nothing could be trimmed,
+     * and there would never be room again.
      */
     boolean hasRoom(long instance, int batchBytes) {
         boolean isNew = instance > highest;
@@ -137,14 +145,14 @@ final class AcceptedBatches {
     }
 
     /**
-     * Returns whether there is room for a batch without values, or for one that names other members: a full cluster could not be given
-     * the node that frees it otherwise (rule M25).
+     * Returns whether there is room for an empty batch or for a batch with a new membership. These get extra room,
+     * because otherwise the node that would free a full cluster could not be added to it (rule M25).
      */
     boolean hasRoomForChange(long instance) {
         return instance - base() <= instancesMax + (long) CHANGE_INSTANCES;
     }
 
-    /** Takes note of whether the disk has room for new instances. */
+    /** Records whether the disk is so full that new instances must be refused. */
     void diskNearlyFull(boolean nearlyFull) {
         diskNearlyFull = nearlyFull;
     }
@@ -158,7 +166,10 @@ final class AcceptedBatches {
         return diskNearlyFull;
     }
 
-    /** How much of its instances or bytes is in use, whichever is more: 1 where it refuses new instances. */
+    /**
+     * Returns the used share of the instance limit or of the byte limit, whichever is larger. At 1 the acceptor refuses
+     * new instances.
+     */
     double used() {
         double used = Math.max((double) (highest - base()) / instancesMax, (double) pages.bytes() / bytesMax);
         return diskNearlyFull ? Math.max(1, used) : used;
@@ -169,7 +180,10 @@ final class AcceptedBatches {
         return used() > NEARLY_FULL || diskLow;
     }
 
-    /** The instance up to which everything must go so that half of the room is free; all if the disk is nearly full. */
+    /**
+     * Returns the instance up to which the acceptor must trim to free half of its room. If the disk is low on space or
+     * nearly full, that is the highest instance.
+     */
     long halfFullPoint() {
         if (diskNearlyFull || diskLow) {
             return highest;
@@ -178,7 +192,10 @@ final class AcceptedBatches {
         return pages.bytes() > bytesMax / 2 ? Math.max(point, pages.pointAbove(bytesMax / 2)) : point;
     }
 
-    /** Puts a batch where {@link #hasRoom} says so; it replaces what was accepted there at a lower ballot. */
+    /**
+     * Stores a batch for which there is room ({@link #hasRoom}). It replaces a batch that was accepted in the same
+     * instance at a lower ballot.
+     */
     void put(Accepted accepted) {
         if (accepted.instance() - base() > instancesMax + (long) CHANGE_INSTANCES) {
             Invariant.check(false, "S3", "instance %s is put above %s", accepted.instance(), base() + instancesMax);
@@ -189,7 +206,10 @@ final class AcceptedBatches {
         }
     }
 
-    /** Puts a batch that was accepted before the start: there may have been room for more then. */
+    /**
+     * Stores a batch without checking the limits, which may have been higher when the batch was accepted before a
+     * restart.
+     */
     private void restore(Accepted accepted) {
         long instance = accepted.instance();
         if (instance <= trimPoint) {
@@ -215,14 +235,17 @@ final class AcceptedBatches {
         highest = Math.max(highest, to);
     }
 
-    /** A round ends: in the next one as much may be read back again. */
+    /** Ends a round, and renews the budget for reading batches back from the store. */
     void onRound() {
         if (memory != null) {
             memory.onRound();
         }
     }
 
-    /** Sends what is asked for again: what is trimmed, and what was accepted in the range, as far as the bounds allow. */
+    /**
+     * Answers a resend request. Sends the trim point if the range begins at or below it, and then what was accepted in
+     * the range, up to the given numbers of instances and bytes.
+     */
     void resend(NodeId to, ResendRequest request, int resentMax, int resentBytesMax, Effects effects) {
         if (request.first() <= trimPoint) {
             effects.send(to, new Trimmed(trimPoint));
@@ -239,30 +262,30 @@ final class AcceptedBatches {
             if (entry != null) {
                 Accepted answer = !request.values() ? vote(entry) : request.envelopes() ? envelopes(entry) : entry;
                 effects.send(to, answer);
-                // A vote that is read back costs as much as its batch.
+                // To send only a vote, the whole batch may have been read from the store. Then the batch counts.
                 bytesLeft -= isRead ? MessageSize.of(entry) : MessageSize.of(answer);
             }
         }
     }
 
-    /** Returns an accepted without its batch. */
+    /** Returns an {@link Accepted} without its batch. */
     static Accepted vote(Accepted accepted) {
         return new Accepted(accepted.ballot(), accepted.instance(), accepted.checksum(), null);
     }
 
-    /** Returns an accepted with the envelopes in the place of its batch, where that saves something. */
+    /** Returns an {@link Accepted} with envelopes instead of its batch, or unchanged if that would save nothing. */
     static Accepted envelopes(Accepted accepted) {
         Bytes envelopes = Envelopes.of(batchOf(accepted));
         return envelopes == null ? accepted
                 : new Accepted(accepted.ballot(), accepted.instance(), accepted.checksum(), envelopes, true);
     }
 
-    /** Returns the batch of an accepted that is kept, which always has one. */
+    /** Returns the batch of a stored {@link Accepted}, which always has one. */
     static Bytes batchOf(Accepted accepted) {
         return Objects.requireNonNull(accepted.value());
     }
 
-    /** Returns what a store has of an instance as it is kept here. */
+    /** Converts an entry of the store to the {@link Accepted} that this class keeps. */
     static Accepted accepted(AcceptedEntry entry) {
         return new Accepted(entry.ballot(), entry.instance(), entry.value().checksum(), entry.value());
     }

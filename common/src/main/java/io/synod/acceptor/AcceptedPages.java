@@ -7,12 +7,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * In which instances something was accepted, how large each batch is, and the batches that are in memory. Instances lie in pages, so
- * that one costs four bytes once its batch is only in the store, however many there are. Not thread-safe.
+ * Records in which instances a batch was accepted and how large each batch is, and holds the batches that are in
+ * memory. Instances are grouped into pages, so that an instance whose batch is only in the store costs four bytes of
+ * memory, however many instances there are. Not thread-safe.
  */
 public final class AcceptedPages {
 
-    /** What an instance costs beside its batch: the records around it and its place, in bytes. */
+    /** The bytes that an instance costs in addition to its batch, for the records around the batch and for its slot. */
     static final int INSTANCE_OVERHEAD_BYTES = 128;
 
     private static final int PAGE_BITS = 10;
@@ -20,7 +21,7 @@ public final class AcceptedPages {
     private static final @Nullable Accepted[] NO_BATCHES = {};
 
     private static final class Page {
-        /** The length of each batch and one more; 0 where nothing was accepted. */
+        /** The length of each batch plus one; 0 where nothing was accepted. */
         private final int[] sizes = new int[PAGE_INSTANCES];
         private @Nullable Accepted[] batches = NO_BATCHES;
         private int inMemory;
@@ -29,14 +30,14 @@ public final class AcceptedPages {
     }
 
     private final TreeMap<Long, Page> pages = new TreeMap<>();
-    /** The page that was looked up last, mostly the next one too. */
+    /** The page that was looked up last. The next look-up is usually for the same page. */
     private @Nullable Page recent;
     private long recentNumber = -1;
     private long highest;
     private int stored;
     private long bytes;
 
-    /** Adds a batch that is in the store, and nowhere else; nothing was added for the instance before. */
+    /** Adds a batch that is only in the store. Nothing may have been added for the instance before. */
     public void add(long instance, int batchBytes) {
         set(pageFor(instance), instance, batchBytes);
     }
@@ -88,8 +89,8 @@ public final class AcceptedPages {
         return page == null || page.batches.length == 0 ? null : page.batches[slot(instance)];
     }
 
-    /** Lets go of a batch in memory, unless another has taken its place. */
-    @SuppressWarnings("ReferenceEquality") // another may be equal but for its ballot's object
+    /** Drops a batch from memory, unless another batch has replaced it. */
+    @SuppressWarnings("ReferenceEquality") // its replacement may be equal to it
     void forget(Accepted accepted) {
         Page page = page(accepted.instance());
         int slot = slot(accepted.instance());
@@ -133,7 +134,10 @@ public final class AcceptedPages {
         }
     }
 
-    /** Returns the lowest instance above which the batches take no more than so many bytes; 0 if all of them do not. */
+    /**
+     * Returns the lowest instance above which the batches take at most {@code bytesMax} bytes; 0 if all batches
+     * together take no more.
+     */
     long pointAbove(long bytesMax) {
         long left = bytes;
         for (Map.Entry<Long, Page> entry : pages.entrySet()) {
@@ -164,7 +168,7 @@ public final class AcceptedPages {
         return stored;
     }
 
-    /** How many bytes that takes, {@link #INSTANCE_OVERHEAD_BYTES} for each instance included. */
+    /** How many bytes the stored instances take, {@link #INSTANCE_OVERHEAD_BYTES} for each instance included. */
     long bytes() {
         return bytes;
     }

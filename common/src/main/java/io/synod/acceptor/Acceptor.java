@@ -41,17 +41,18 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The acceptor of <i>Paxos Made Simple</i>, section 2.2, for a log of instances: one promise covers all of them, and
- * each has at most one accepted batch, that of the highest ballot. It serves rules S1, S3, S5, S9 and S10 of
- * {@code docs/protocol.md}; rule S2 follows from the type of each message (see {@link io.synod.role.Durability}).
+ * The acceptor of <i>Paxos Made Simple</i>, section 2.2, for a log of instances. One promise covers all instances, and
+ * each instance has at most one accepted batch, that of the highest ballot. This class implements rules S1, S3, S5, S9
+ * and S10 of {@code docs/protocol.md}. Rule S2 follows from the type of each message (see
+ * {@link io.synod.role.Durability}).
  *
- * <p>Its parts: {@link LogFormation} says whether it votes,  {@link AcceptedBatches}
- * remembers what it accepted, {@link PromisePages} tells that to proposers, {@link Registrations} knows who is sent what it accepts,
- * {@link Trimming} drops what learners have.
+ * <p>{@link LogFormation} decides whether the acceptor votes. {@link AcceptedBatches} holds the accepted batches, and
+ * {@link PromisePages} reports them to proposers. {@link Registrations} knows which nodes are sent the votes.
+ * {@link Trimming} drops the instances that learners hold.
  */
 public class Acceptor implements Role {
 
-    /** A link paces an answer, so there it may be longer than what a receive buffer takes at once. */
+    /** The size of a reply over a link. A link paces the reply, so it may be larger than a receive buffer. */
     private static final int PACED_REPLY_BYTES = 1 << 20;
 
     private final AcceptorSettings settings;
@@ -59,9 +60,12 @@ public class Acceptor implements Role {
     private final RandomGenerator random;
     private final Peers peers;
     private final AcceptedBatches accepted;
-    /** The highest instance of which a vote may have left: no read must see a higher one (rule M11). */
+    /**
+     * The highest instance that was durably accepted, and so the highest for which a vote may have been sent. Read
+     * questions are answered with it, and never with a higher accepted instance (rule M11).
+     */
     private long highestDurable;
-    /** What that becomes when the commit under way is durable. */
+    /** The value that {@link #highestDurable} takes when the commit in progress is durable. */
     private long highestInCommit;
     private final LogFormation formation;
 
@@ -74,15 +78,15 @@ public class Acceptor implements Role {
     /** The highest ballot promised. */
     private Ballot promised;
 
-    /** Up to where it knows the log to be decided. */
+    /** The instance up to which the acceptor knows the log to be decided. */
     private long watermark;
 
     /** The watermark that the store remembers. */
     private long writtenWatermark;
 
-    /** What the store remembers; null before a log was formed. */
+    /** The memberships that the store remembers; null before a log was formed. */
     private @Nullable Memberships stored;
-    /** Who belongs to the cluster as the node knows it; null before it says so. */
+    /** The memberships that the node knows; null until the node has passed them to this role. */
     private @Nullable Memberships memberships;
 
     private LongUnaryOperator wallClock = nowNanos -> 0;
@@ -119,9 +123,10 @@ public class Acceptor implements Role {
     }
 
     /**
-     * Gives the acceptor a wall clock, whose readings make the log's time. It is called before the start, if at all.
+     * Gives the acceptor a wall clock, from whose readings proposers derive the log's time. Call this before the start,
+     * or not at all.
      *
-     * @param clock returns the milliseconds since 1970 at a monotonic time, which is the present one
+     * @param clock takes the present monotonic time and returns the milliseconds since 1970
      */
     public void useWallClock(LongUnaryOperator clock) {
         wallClock = clock;
@@ -154,7 +159,7 @@ public class Acceptor implements Role {
         try {
             act(from, own, nowNanos, effects);
         } catch (UnreadableBatchException e) {
-            // What else the store gives back may be wrong too.
+            // After one failed read, nothing else from the store can be trusted.
             onStorageFailed(String.valueOf(e.getMessage()), nowNanos, effects);
         }
     }
@@ -204,7 +209,8 @@ public class Acceptor implements Role {
         if (newMemberships.logId().isKnown() && newMemberships.logId().equals(formation.logId())) {
             if (stored == null || newMemberships.number() > stored.number()) {
                 stored = newMemberships;
-                // They go first: a store that had joined the log without them would take itself for one that formed it.
+                // The memberships are written first. If a crash left a store that had joined the log without its
+                // memberships, the acceptor would believe that this store had formed the log.
                 effects.writes().add(writes, new AcceptorWrite.MembershipsKnown(newMemberships));
             }
             takeOver(newMemberships, effects);
@@ -214,7 +220,10 @@ public class Acceptor implements Role {
         afterFormation(nowNanos, effects);
     }
 
-    /** The first instance that matters still and that this acceptor's store votes in; 1 where it is not known. */
+    /**
+     * Returns the first instance, of those that the newest two memberships decide, in which this acceptor's store
+     * votes; 1 if that is not known.
+     */
     private long firstInstance(Memberships known) {
         Membership previous = known.previous();
         boolean isOlder = previous != null && previous.names(settings.id(), formation.own());
@@ -228,7 +237,7 @@ public class Acceptor implements Role {
                 || rules.votesIn(known, settings.id(), formation.own(), instance);
     }
 
-    /** Whether any members that matter still include this acceptor's store (rule M6). */
+    /** Whether a membership that is still in use includes this acceptor's store (rule M6). */
     private boolean isMember() {
         Memberships known = memberships;
         return known == null || known.number() == 0 || rules.isMember(known, settings.id(), formation.own());
@@ -241,7 +250,7 @@ public class Acceptor implements Role {
         trimming.onRound(nowNanos, effects);
         noteTrimPoint();
         if (watermark > writtenWatermark && !effects.writes().isEmpty()) {
-            // It rides along: no sync for its own sake.
+            // The watermark is written only along with other writes, so it never causes a sync of its own.
             effects.write(new AcceptorWrite.WatermarkKnown(watermark));
             writtenWatermark = watermark;
         }
@@ -284,7 +293,8 @@ public class Acceptor implements Role {
             if (!ballot.equals(promised)) {
                 counters.promises++;
                 promise(ballot, effects);
-                // Once a ballot: a candidate that repeats its prepare and gets no answer must not hold the others off.
+                // This happens only once for each ballot. Otherwise a candidate that hears no answers and keeps
+                // repeating its prepare would keep the other proposers from campaigning.
                 leader.promised(ballot, nowNanos);
             }
             pages.send(from.node(), promised, prepare.from(), watermark, effects);
@@ -326,12 +336,12 @@ public class Acceptor implements Role {
             return;
         }
         if (!accepted.isAtHand(instance)) {
-            // The proposer repeats it.
+            // This round may read no more from the store. The proposer will repeat the accept.
             return;
         }
         Accepted old = accepted.get(instance);
         if (old != null && old.ballot().equals(ballot)) {
-            // Learners were sent the first answer and repair what they lost by themselves; here the proposer asks.
+            // Only the proposer gets a repeated answer. Learners were sent the first one, and repair their own losses.
             if (AcceptedBatches.batchOf(old).equals(accept.value())) {
                 effects.send(proposer, AcceptedBatches.vote(old));
             } else {
@@ -347,7 +357,7 @@ public class Acceptor implements Role {
         if (!ballot.equals(promised)) {
             promised = ballot;
         }
-        // All that is accepted at one ballot shares the object of the promise.
+        // All batches accepted at one ballot share the Ballot object of the promise.
         Accepted now = new Accepted(promised, instance, accept.value().checksum(), accept.value());
         accepted.put(now);
         counters.accepts++;
@@ -372,7 +382,7 @@ public class Acceptor implements Role {
     // Leaders
 
     private void onHeartbeat(Heartbeat heartbeat, long nowNanos) {
-        // One that was preempted here leads no more, or will soon learn that it does not.
+        // A leader below the promised ballot no longer leads, or will soon find out, so its heartbeat does not count.
         if (!heartbeat.ballot().isBelow(promised)) {
             leader.heardFrom(heartbeat.ballot(), nowNanos);
         }
@@ -453,7 +463,8 @@ public class Acceptor implements Role {
         }
         boolean isVoting = formation.status() == Status.VOTING;
         if (isVoting && request.logId().isKnown() && !request.logId().equals(formation.logId())) {
-            // It is told which log this is, and nothing of what happens in it: an accepted does not name its log.
+            // A learner of another log is told this log's id, but gets no votes. An Accepted does not name its log, so
+            // the learner would take the votes for those of its own log.
             counters.foreign++;
             confirm(from.node(), false, effects);
         } else if (!registrations.register(from, request.logId(), request.values(),
@@ -472,14 +483,16 @@ public class Acceptor implements Role {
                 new LearnerRegistered(formation.logId(), accepted.trimPoint(), watermark, batches));
     }
 
-    /** What a quorum of learners has is decided. */
+    /** Raises the watermark to the trim point: an instance is trimmed only when learners hold it, so it is decided. */
     private void noteTrimPoint() {
         watermark = Math.max(watermark, accepted.trimPoint());
     }
 
-    // Whether it votes
+    // Voting status
 
-    /** Forms the log when that has become possible, and tells the service and the others what has changed. */
+    /**
+     * Forms the log if that has become possible, and announces a change of status to the service and to other nodes.
+     */
     private void afterFormation(long nowNanos, Effects effects) {
         if (formation.status() == Status.FORMING && !formation.isLogKnown()
                 && rules.completesForming(formation.agreed(), formation.others())) {
@@ -490,7 +503,10 @@ public class Acceptor implements Role {
         announce(nowNanos, effects);
     }
 
-    /** What the log takes over from a former one is decided, and learners have it: nobody may propose there. */
+    /**
+     * Trims the instances that this log takes over from a former log. They are decided and learners hold them, so no
+     * proposer may propose in them.
+     */
     private void takeOver(@Nullable Memberships formed, Effects effects) {
         long trimmed = formed == null ? 0 : rules.trimmedAtStart(formed.takenOver(), firstInstance(formed));
         if (trimmed > accepted.trimPoint()) {
@@ -500,7 +516,7 @@ public class Acceptor implements Role {
         }
     }
 
-    /** Those that registered while it did not vote learn that it does now. */
+    /** Confirms the registrations that arrived before the acceptor began to vote. */
     private void confirmAll(Effects effects) {
         registrations.keepOnly(formation.logId());
         for (Registration registration : registrations.all()) {
@@ -523,12 +539,12 @@ public class Acceptor implements Role {
         }
     }
 
-    // What the service tells and shows
+    // Commands and queries of the service
 
     /**
-     * Tells an acceptor that stays out to rejoin; one that does so already continues.
+     * Tells an acceptor that stays out to rejoin. An acceptor that is already rejoining continues.
      *
-     * @return why it cannot; null if it does
+     * @return the reason why the acceptor cannot rejoin; null if it rejoins
      */
     public @Nullable String rejoin(long nowNanos, Effects effects) {
         String obstacle = rejoinView().stage() == RejoinView.Stage.ADMITTED ? null : formation.rejoin(effects);
@@ -537,7 +553,7 @@ public class Acceptor implements Role {
     }
 
     /**
-     * Takes note of what the service sees of its disk.
+     * Records whether the service finds the disk nearly full.
      *
      * @param nearlyFull whether new instances are refused, as overload, until this is called with false
      */
@@ -548,7 +564,7 @@ public class Acceptor implements Role {
     /**
      * Takes note that the disk will be nearly full soon.
      *
-     * @param low whether to trim what fewer learners hold, until this is called with false
+     * @param low whether the smaller trim quorum is enough, until this is called with false
      */
     public void diskLow(boolean low) {
         accepted.diskLow(low);

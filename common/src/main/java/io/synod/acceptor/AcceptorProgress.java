@@ -10,8 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What only rises, or is set once, in a run of an acceptor's writes. It refuses a run that no acceptor can have made: what
- * is monotone in the role must be so in the store too. Not thread-safe.
+ * Tracks the state that only rises, or is set once, over a sequence of an acceptor's writes. It refuses a sequence that
+ * no correct acceptor can have written, because what is monotonic in the role must be monotonic in the store too. Not
+ * thread-safe.
  */
 public final class AcceptorProgress {
 
@@ -108,12 +109,14 @@ public final class AcceptorProgress {
         return storageId;
     }
 
-    /** Whether it was told to rejoin, and is no member yet. */
+    /** Whether the acceptor was told to rejoin, and is not a member yet. */
     public boolean rejoins() {
         return rejoins;
     }
 
-    /** The storage ids noted, by acceptor id; those not noted are unknown, or missing at the end. */
+    /**
+     * The noted storage ids, by acceptor id. An id that was not noted is unknown, or lies beyond the end of the list.
+     */
     public List<StorageId> noted() {
         return List.copyOf(noted);
     }
@@ -128,7 +131,7 @@ public final class AcceptorProgress {
         return promised;
     }
 
-    /** An instance up to which all is decided, 0 for none. */
+    /** An instance up to which all instances are decided, 0 for none. */
     public long watermark() {
         return watermark;
     }

@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param promised the highest ballot promised or accepted at
  * @param trimPoint the trim point, 0 for none
  * @param accepted what was accepted above the trim point and is in memory, by rising instance
- * @param rejoins whether it was told to rejoin, and is no member yet
- * @param watermark an instance up to which all is decided, 0 for none; there may be a higher one
+ * @param rejoins whether the acceptor was told to rejoin, and is not a member yet
+ * @param watermark an instance up to which all instances are decided, 0 for none; the true watermark may be higher
  * @param memberships who belongs to the cluster; null before a log was formed, and in a store of format 1
- * @param stored what was accepted above the trim point and is read back from the store; null if all of it is in memory, and stays there
+ * @param stored reads the batches above the trim point back from the store; null if all batches are in memory and stay
+ *     there
  */
 public record AcceptorRecovery(
         StorageId storageId,
@@ -46,16 +47,17 @@ public record AcceptorRecovery(
         }
     }
 
-    /** Of an acceptor whose batches are all in memory. */
+    /** Creates the recovered state of an acceptor whose batches are all in memory. */
     public AcceptorRecovery(StorageId storageId, List<StorageId> noted, LogId logId, Ballot promised, long trimPoint,
             List<AcceptedEntry> accepted, boolean rejoins, long watermark, @Nullable Memberships memberships) {
         this(storageId, noted, logId, promised, trimPoint, accepted, rejoins, watermark, memberships, null);
     }
 
     /**
-     * Refuses an instance of the store that no acceptor can have accepted before it came to the rest of this.
+     * Checks a stored instance against this state. The instance must lie above {@code below}, and its ballot must not
+     * be above the promise.
      *
-     * @param below the instance before it, or the trim point
+     * @param below the previous stored instance, or the trim point
      */
     public void requireAcceptable(long instance, Ballot ballot, long below) {
         check(instance, ballot, below, trimPoint, promised);
@@ -72,13 +74,13 @@ public record AcceptorRecovery(
         }
     }
 
-    /** Returns the same for a role that reads batches back. */
+    /** Returns a copy for an acceptor that reads its batches back from {@code batches}. */
     public AcceptorRecovery withStored(StoredBatches batches) {
         return new AcceptorRecovery(storageId, noted, logId, promised, trimPoint, List.of(), rejoins, watermark,
                 memberships, batches);
     }
 
-    /** Returns the same with all batches read into memory, where they can be compared. */
+    /** Returns a copy with all batches read into memory, so that they can be compared. */
     public AcceptorRecovery inMemory() {
         return new AcceptorRecovery(storageId, noted, logId, promised, trimPoint,
                 stored == null ? accepted : stored.read(trimPoint + 1, Integer.MAX_VALUE), rejoins, watermark,
@@ -91,7 +93,7 @@ public record AcceptorRecovery(
         return stored == null ? inMemory : Math.max(inMemory, stored.atStart().highest());
     }
 
-    /** Returns what a store that was formed just now remembers: nothing but its id. */
+    /** Returns the state of a newly created store, which has nothing but its id. */
     public static AcceptorRecovery empty(StorageId storageId) {
         return new AcceptorRecovery(storageId, List.of(), LogId.UNKNOWN, Ballot.NONE, 0, List.of(),
                 false, 0, null);

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Reads a store's writes back, in the order in which they were made, and refuses what {@link AcceptorProgress} does. Not
- * thread-safe.
+ * Rebuilds an acceptor's state from a store's writes, in the order in which they were made. It refuses the same
+ * sequences as {@link AcceptorProgress}. Not thread-safe.
  */
 public final class AcceptorReplay {
 
@@ -41,14 +41,17 @@ public final class AcceptorReplay {
         }
     }
 
-    /** Returns what the writes so far amount to. */
+    /** Returns the state that results from the writes so far. */
     public AcceptorRecovery recovery() {
         return new AcceptorRecovery(progress.storageId(), progress.noted(), progress.logId(), progress.promised(),
                 progress.trimPoint(), List.copyOf(accepted.values()), progress.rejoins(), progress.watermark(),
                 progress.memberships());
     }
 
-    /** Returns the same for an acceptor that reads batches back from here, and is the only one that writes from now on. */
+    /**
+     * Returns the recovered state for an acceptor that reads its batches back from this object. From now on only that
+     * acceptor may add writes.
+     */
     public AcceptorRecovery recoveryToReadBack() {
         return recovery().withStored(new Replayed());
     }

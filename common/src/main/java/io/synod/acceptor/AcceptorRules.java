@@ -23,8 +23,8 @@ class AcceptorRules {
     }
 
     /**
-     * Returns whether a store belongs to the members, and so promises, and answers reads: only if they include it, not any other under the
-     * acceptor's id (rule M6).
+     * Returns whether a store is a member, and so may promise and answer reads. The members must include this very
+     * store: another store under the same acceptor id does not count (rule M6).
      */
     boolean isMember(Memberships memberships, int acceptor, StorageId own) {
         return memberships.names(acceptor, own);
@@ -36,8 +36,9 @@ class AcceptorRules {
     }
 
     /**
-     * Returns up to where an acceptor that is told of its members calls the log trimmed: as far as the log was taken over from a former one.
-     * What others decide before it votes learners may still lack (rule M8).
+     * Returns the trim point with which an acceptor begins once it knows its members: the last instance taken over from
+     * a former log. Instances that other members decided before this acceptor votes do not count as trimmed, because
+     * learners may still lack them (rule M8).
      *
      * @param takenOver the last instance that was taken over, 0 for none
      * @param first the first instance that the acceptor votes in
@@ -46,29 +47,41 @@ class AcceptorRules {
         return takenOver;
     }
 
-    /** Returns whether a batch is accepted where there is no room: only one that a change of members needs (rule M25). */
+    /**
+     * Returns whether a batch is accepted although there is no room: only if a change of members needs it (rule M25).
+     */
     boolean passesTheBound(boolean isOfChange) {
         return isOfChange;
     }
 
-    /** Returns up to where a page of a promise covers: no further than was looked at, since proposers build on it (rule S4). */
+    /**
+     * Returns the last instance that a promise page covers. A page covers only the instances that were examined for it,
+     * because proposers take a covered instance without an entry as free (rule S4).
+     */
     long coveredThrough(long collectedThrough, long highestAccepted) {
         return collectedThrough >= highestAccepted ? PromisePage.NOTHING_ABOVE : collectedThrough;
     }
 
-    /** Returns up to where may be trimmed: no more than was asked for, and no more than the trim quorum has durably (rule S9). */
+    /**
+     * Returns the highest instance that may be trimmed: no more than was asked for, and no more than the trim quorum
+     * holds durably (rule S9).
+     */
     long trimBound(long asked, long durableAtQuorum) {
         return Math.min(asked, durableAtQuorum);
     }
 
-    /** Returns whether fewer learners than the trim quorum are enough: only where there is hardly room for new instances (rule S9). */
+    /**
+     * Returns whether fewer learners than the trim quorum are enough for a trim: only if the acceptor is nearly full
+     * (rule S9).
+     */
     boolean mayTrimByMin(boolean nearlyFull) {
         return nearlyFull;
     }
 
     /**
-     * Returns how many learners must hold what former members decided before it is trimmed. Those that are silent are not
-     * waited for, so that members can change again, but never fewer count than the smaller quorum (rules S9, M22).
+     * Returns how many learners must hold the instances that former members decided before these instances are trimmed.
+     * Silent learners are not waited for, so that the members can change again. The result is never below the smaller
+     * trim quorum {@code min} (rules S9, M22).
      *
      * @param heard how many learners were heard within a lease
      */
@@ -76,22 +89,34 @@ class AcceptorRules {
         return Math.max(min, Math.min(quorum, heard));
     }
 
-    /** Returns whether a learner is left out of the trim quorum: only if it has been silent for so long (rule S9). */
+    /**
+     * Returns whether a learner is left out of the trim quorum: only if it has been silent for {@code goneNanos}
+     * (rule S9).
+     */
     boolean mayExclude(long silentNanos, long goneNanos) {
         return silentNanos >= goneNanos;
     }
 
-    /** Returns whether what a learner reported still counts with other members: only if it was one before, at the same place (rule M21). */
+    /**
+     * Returns whether a learner's reports still count after a change of members: only if the previous membership had
+     * the same learner at the same address (rule M21).
+     */
     boolean isSameLearner(Member learner, @Nullable Membership before) {
         return before != null && before.learners().contains(learner);
     }
 
-    /** Returns whether an acceptor answers read questions: not unless it votes, since it may have lost what it accepted (rule M13). */
+    /**
+     * Returns whether an acceptor answers read questions. An acceptor that does not vote must not answer, because it
+     * may have lost what it accepted (rule M13).
+     */
     boolean answersReads(AcceptorBeacon.Status status) {
         return status == AcceptorBeacon.Status.VOTING;
     }
 
-    /** Returns whether a log is formed: by all acceptors, since fewer could forget it together (rule S10). */
+    /**
+     * Returns whether enough acceptors agree to form a log. All must agree, because a smaller group could lose its
+     * stores together and then form a second log (rule S10).
+     */
     boolean completesForming(int othersAgreed, int others) {
         return othersAgreed == others;
     }

@@ -14,22 +14,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the acceptor's id, from 0
  * @param layout the cluster
- * @param quorums the sizes of the quorums, of as many acceptors as the layout has
+ * @param quorums the quorum sizes, for as many acceptors as the layout has
  * @param trimQuorum how many configured learners must have an instance durably before it may be trimmed; 0 only where there are
  *     no learners, and then nothing is ever trimmed
- * @param trimMin how many must have it where the acceptor is nearly full, or members have changed
- * @param heartbeatIntervalNanos how often it sends beacons, and repeats what the formation of the log still lacks
- * @param leaseNanos how long a learner stays registered unless it renews that
+ * @param trimMin how many learners must have the instance if the acceptor is nearly full, or if members have changed
+ * @param heartbeatIntervalNanos how often the acceptor sends beacons, and repeats its requests to form the log
+ * @param leaseNanos how long a learner stays registered unless it renews its registration
  * @param clientsMax how many clients may be registered at a time; configured learners are not counted
  * @param datagramBytesMax the largest datagram, header included; a page of a promise is cut to fit one
  * @param promisePagesMax how many pages answer one prepare at most
  * @param resendInstancesMax how many instances one resend request covers, at most
- * @param replyBytesMax after how many bytes the answer to one prepare or resend request ends; a message that passes the mark is
- *     still sent whole
+ * @param replyBytesMax after how many bytes the answer to one prepare or resend request ends; the message that crosses
+ *     this limit is still sent whole
  * @param storedInstancesMax how far above the trim point it accepts, in instances
  * @param storedBytesMax how many bytes it stores before it refuses new instances
- * @param cachedBytesMax how many bytes of the newest batches stay in memory where a store has them too
- * @param continuation what a log that is formed takes over from a former one; null for nothing
+ * @param cachedBytesMax how many bytes of the newest batches stay in memory if a store has them too
+ * @param continuation what a newly formed log takes over from a former log; null for nothing
  * @param formingLevel the protocol level that a new log is formed with
  */
 public record AcceptorSettings(
@@ -85,7 +85,9 @@ public record AcceptorSettings(
                 256L << 20, 256L << 10, null, Levels.OLDEST);
     }
 
-    /** Sets how many learners must have what is trimmed, and how many where the acceptor is nearly full. */
+    /**
+     * Sets how many learners must hold an instance before it is trimmed: normally, and if the acceptor is nearly full.
+     */
     public AcceptorSettings withTrimQuorum(int learners, int min) {
         return new AcceptorSettings(id, layout, quorums, learners, min, heartbeatIntervalNanos, leaseNanos, clientsMax,
                 datagramBytesMax, promisePagesMax, resendInstancesMax, replyBytesMax, storedInstancesMax,
@@ -136,7 +138,7 @@ public record AcceptorSettings(
                 storedBytesMax, bytes, continuation, formingLevel);
     }
 
-    /** Sets what a log that is formed takes over from a former one; null for nothing. */
+    /** Sets what a newly formed log takes over from a former log; null for nothing. */
     public AcceptorSettings withContinuation(@Nullable Continuation former) {
         return new AcceptorSettings(id, layout, quorums, trimQuorum, trimMin, heartbeatIntervalNanos, leaseNanos,
                 clientsMax, datagramBytesMax, promisePagesMax, resendInstancesMax, replyBytesMax, storedInstancesMax,

@@ -7,7 +7,8 @@ import io.synod.role.Output;
  * An acceptor's status, or what it waits for, has changed.
  *
  * @param status whether it votes
- * @param reason in words: whom forming or rejoining waits for, the log that it votes in, or why it stays out
+ * @param reason a text that says which nodes the acceptor waits for to form or rejoin the log, which log it votes in,
+ *     or why it stays out
  * @param remedy what an operator can do for it
  */
 public record AcceptorStatusChanged(AcceptorBeacon.Status status, String reason, RejoinRemedy remedy)

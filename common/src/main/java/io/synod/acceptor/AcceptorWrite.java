@@ -8,8 +8,8 @@ import io.synod.protocol.membership.Memberships;
 import io.synod.role.Write;
 
 /**
- * What an acceptor must remember, in the order in which it is to become durable. {@link AcceptorReplay} says what a run
- * of writes amounts to.
+ * A change that an acceptor must store. Writes must become durable in the order in which they were made.
+ * {@link AcceptorReplay} computes the state that results from a sequence of writes.
  */
 public sealed interface AcceptorWrite extends Write {
 
@@ -30,7 +30,7 @@ public sealed interface AcceptorWrite extends Write {
     record BatchAccepted(long instance, Ballot ballot, Bytes batch) implements AcceptorWrite {}
 
     /**
-     * The storage id that another acceptor named first. It is never replaced.
+     * Records the first storage id that was heard from another acceptor. It is never replaced.
      *
      * @param acceptorId the other acceptor
      * @param storageId its storage id
@@ -52,7 +52,8 @@ public sealed interface AcceptorWrite extends Write {
     record MembershipsKnown(Memberships memberships) implements AcceptorWrite {}
 
     /**
-     * All up to an instance is known to be decided. It is written only beside something else, so it may fall behind.
+     * All instances up to the watermark are known to be decided. This is written only along with other writes, so the
+     * stored watermark may lag behind.
      *
      * @param watermark the instance, above the one written before
      */
@@ -66,7 +67,7 @@ public sealed interface AcceptorWrite extends Write {
     record TrimAdvanced(long trimPoint) implements AcceptorWrite {}
 
     /**
-     * The acceptor was told to rejoin, and asks for that after a restart too.
+     * The acceptor was told to rejoin. This is stored so that the acceptor still asks to rejoin after a restart.
      *
      * @param storageId the id of its store, which has formed no log
      */

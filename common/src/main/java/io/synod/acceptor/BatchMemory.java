@@ -6,33 +6,37 @@ import java.util.ArrayDeque;
 import java.util.TreeMap;
 
 /**
- * Keeps the newest batches of an acceptor with a durable store in memory, and reads older ones back. A batch stays at least until it
- * is durable. What is read back in a round is bounded, since the event loop waits for the disk meanwhile.
+ * Keeps the newest batches of an acceptor with a durable store in memory, and reads older ones back. A batch stays in
+ * memory at least until it is durable. The bytes read back in one round are bounded, because the event loop waits for
+ * the disk meanwhile.
  */
 final class BatchMemory {
 
-    /** What is read together: those that ask for an instance mostly ask for the next ones too. */
+    /** How many bytes are read at once. A node that asks for one instance usually asks for the next ones too. */
     private static final int READ_BYTES = 64 << 10;
 
-    /** Some 20 ms of a slow disk: a leader is given up after 300. */
+    /**
+     * The most bytes read in one round. A slow disk needs about 20 ms for them, well below the leader timeout of 300
+     * ms.
+     */
     private static final long ROUND_BYTES_MAX = 2 << 20;
 
-    /** How far batches that wait for the store may pass the bound. */
+    /** By how many bytes the batches that are not durable yet may exceed {@link #bytesMax}. */
     private static final long WAITING_BYTES_MAX = 64 << 20;
 
     private final StoredBatches store;
     private final AcceptedPages pages;
     private final long bytesMax;
 
-    /** What is in memory, in the order in which it was written. */
+    /** The batches in memory, in the order in which they were written. */
     private final ArrayDeque<Accepted> newest = new ArrayDeque<>();
 
     private long bytes;
 
-    /** How many have left {@link #newest}. */
+    /** How many batches have been removed from {@link #newest}. */
     private long gone;
 
-    /** What was read last, as far as it is not in memory. */
+    /** The batches of the last read from the store, except those that are in memory anyway. */
     private final TreeMap<Long, Accepted> readLast = new TreeMap<>();
 
     private long roundBytesLeft = ROUND_BYTES_MAX;
@@ -43,7 +47,7 @@ final class BatchMemory {
         this.bytesMax = bytesMax;
     }
 
-    /** A batch was accepted, and is written to the store in this round. */
+    /** Adds a batch that was just accepted, and that is written to the store in this round. */
     void add(Accepted accepted) {
         readLast.remove(accepted.instance());
         newest.addLast(accepted);

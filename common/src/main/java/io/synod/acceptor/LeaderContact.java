@@ -2,10 +2,13 @@ package io.synod.acceptor;
 
 import io.synod.protocol.Ballot;
 
-/** Which leader an acceptor heard from last, and when: a hint for proposers, on which no safety rests. */
+/**
+ * Remembers which leader an acceptor heard from last, and when. This is a hint for proposers, and safety does not
+ * depend on it.
+ */
 final class LeaderContact {
 
-    /** Where the newest promise is on its way to the disk. */
+    /** How far the newest promise has come on its way to the disk. */
     private enum Promise {
         NONE, WRITTEN, IN_COMMIT, DURABLE
     }
@@ -14,15 +17,16 @@ final class LeaderContact {
     private Ballot ballot = Ballot.NONE;
     private long heardNanos;
 
-    /** A leader has spoken. */
+    /** Records that a leader was heard. */
     void heardFrom(Ballot leader, long nowNanos) {
         ballot = leader.equals(ballot) ? ballot : leader;
         heardNanos = nowNanos;
     }
 
     /**
-     * A candidate was promised its ballot. It cannot lead before the promise is durable, so its silence counts only from
-     * then on. Otherwise rivals would preempt every candidate where a sync takes longer than the leader timeout.
+     * Records a promise to a candidate. The candidate cannot lead before the promise is durable, so its silence counts
+     * only from then on. Otherwise, if a sync took longer than the leader timeout, rivals would preempt every
+     * candidate.
      */
     void promised(Ballot candidate, long nowNanos) {
         heardFrom(candidate, nowNanos);

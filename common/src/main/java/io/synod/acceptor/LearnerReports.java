@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Up to where each configured learner has the log durably, as far as it reported that, and what learners asked to trim (rule S9). */
+/**
+ * Tracks how far each configured learner has reported its log to be durable, and how far learners have asked to trim
+ * (rule S9).
+ */
 final class LearnerReports {
 
     private final StorageId[] storageIds;
@@ -28,7 +31,8 @@ final class LearnerReports {
     }
 
     /**
-     * Counts other learners from now on. What one held that is a learner no more, or is another process now, is forgotten (rule M21).
+     * Switches to a new set of learners. The report of a learner that was removed, or whose id now belongs to another
+     * process, is forgotten (rule M21).
      *
      * @param stay the learners that are the same as before
      */
@@ -44,8 +48,8 @@ final class LearnerReports {
     }
 
     /**
-     * Takes a report. A new storage id voids what was reported under the old one. Within one incarnation the generations of a learner's
-     * storage ids rise, so a report with a lower one is late and says nothing any more.
+     * Takes a report. A new storage id voids what was reported under the old one. Within one incarnation the
+     * generations of a learner's storage ids rise, so a report with a lower generation is late and is ignored.
      */
     void report(int learner, long incarnation, StorageId storageId, long durableThrough) {
         if (incarnations[learner] == incarnation && storageId.generation() < storageIds[learner].generation()) {
@@ -59,8 +63,8 @@ final class LearnerReports {
     }
 
     /**
-     * Takes note of a learner's present incarnation. A report that another incarnation made counts no more: the learner may have lost
-     * what it had, and its next report will tell.
+     * Records a learner's present incarnation. A report from another incarnation no longer counts, because the learner
+     * may have lost its log in the restart. Its next report will say what it holds.
      */
     void onIncarnation(int learner, long incarnation) {
         if (incarnations[learner] != incarnation) {
@@ -70,12 +74,12 @@ final class LearnerReports {
         }
     }
 
-    /** The silence of all counts from now on. */
+    /** Starts measuring the silence of every learner from now. */
     void start(long nowNanos) {
         Arrays.fill(heardNanos, nowNanos);
     }
 
-    /** A learner has spoken: it is waited for, also if it was excluded. */
+    /** Records that a learner was heard. Trimming waits for this learner again, even if it was excluded. */
     void heardFrom(int learner, long nowNanos) {
         heardNanos[learner] = nowNanos;
         excluded[learner] = false;
@@ -86,7 +90,7 @@ final class LearnerReports {
         return nowNanos - heardNanos[learner];
     }
 
-    /** Returns how many learners have spoken within a time. */
+    /** Returns how many learners were heard within the last {@code nanos}. */
     int heardWithin(long nanos, long nowNanos) {
         int heard = 0;
         for (int learner = 0; learner < learners.end(); learner++) {
@@ -95,7 +99,7 @@ final class LearnerReports {
         return heard;
     }
 
-    /** Does not wait for a learner any more, until it speaks again. */
+    /** Stops waiting for a learner until it is heard again. */
     void exclude(int learner) {
         excluded[learner] = true;
     }
@@ -112,8 +116,9 @@ final class LearnerReports {
     }
 
     /**
-     * The ids of the learners that lack something at or below an instance, by rising id. One that has not reported since this acceptor
-     * or the learner itself started counts only after a silence of {@code silentNanosMin}.
+     * The ids of the learners that lack something at or below an instance, by rising id. A learner that has not
+     * reported since its own start, or since this acceptor's start, is listed only after a silence of
+     * {@code silentNanosMin}.
      */
     List<Integer> below(long instance, long nowNanos, long silentNanosMin) {
         List<Integer> ids = new ArrayList<>();
@@ -137,8 +142,9 @@ final class LearnerReports {
     }
 
     /**
-     * Returns up to which instance {@code quorum} learners have everything durably: the quorum-th highest report. Where fewer are
-     * waited for, all of these count; where none is, nothing is durable.
+     * Returns the instance up to which {@code quorum} learners hold the log durably, which is the quorum-th highest
+     * report. Excluded learners do not count. If fewer than {@code quorum} learners remain, the result is their lowest
+     * report, and if none remains it is 0.
      */
     long durableAt(int quorum) {
         long[] sorted = new long[learners.count()];
@@ -155,7 +161,7 @@ final class LearnerReports {
         return sorted[waitedFor - Math.min(quorum, waitedFor)];
     }
 
-    /** Up to where each configured learner has the log durably, by id; 0 if it is not known. */
+    /** The instance up to which each configured learner holds the log durably, by learner id; 0 if it is not known. */
     List<Long> durable() {
         List<Long> list = new ArrayList<>(learners.end());
         for (int learner = 0; learner < learners.end(); learner++) {

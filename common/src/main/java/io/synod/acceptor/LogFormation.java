@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether an acceptor votes (rule S10). A log is formed once, by all acceptors that there are; one that lost its store finds that
- * another has noted the storage id of the lost one.
+ * Decides whether an acceptor votes (rule S10). A log is formed once, by all acceptors together. An acceptor that lost
+ * its store finds out because another acceptor has noted the storage id of the lost store.
  *
  * <table>
  * <caption>Status</caption>
@@ -30,27 +30,28 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>(start)</td><td>OUT</td><td>the store remembers a log that the configured one continues</td></tr>
  * <tr><td>(start)</td><td>FORMING</td><td>otherwise</td></tr>
  * <tr><td>FORMING</td><td>VOTING</td><td>every other acceptor, with the storage id that is noted here, has noted this
- * one's storage id and would form the same log</td></tr>
- * <tr><td>FORMING</td><td>OUT</td><td>another acceptor knew this one by another storage id, or would form, has formed or
- * was told of another log</td></tr>
- * <tr><td>VOTING</td><td>OUT</td><td>most learners have delivered in another log, and none is known to have in this
- * one; or neither the newest members nor those before them include its store</td></tr>
+ *     one's storage id and would form the same log</td></tr>
+ * <tr><td>FORMING</td><td>OUT</td><td>another acceptor knew this one by another storage id, or would form, has formed
+ *     or was told of another log</td></tr>
+ * <tr><td>VOTING</td><td>OUT</td><td>most learners have delivered in another log, and none is known to have delivered
+ *     in this log; or neither of the newest two memberships includes the acceptor's store</td></tr>
  * <tr><td>FORMING, VOTING, REJOINING</td><td>OUT</td><td>the store failed</td></tr>
  * <tr><td>(start), OUT</td><td>REJOINING</td><td>it has lost what it knew, and was told to rejoin</td></tr>
- * <tr><td>FORMING, OUT, REJOINING</td><td>VOTING</td><td>it has voted in no log, and members include its store</td></tr>
+ * <tr><td>FORMING, OUT, REJOINING</td><td>VOTING</td><td>it has voted in no log, and members include its
+ *     store</td></tr>
  * </table>
  *
- * Nothing else leads out of OUT but a restart, and nothing back to FORMING. A noted id is written once and does not change before
- * the log is formed, and a log id is a hash of the complete list; so acceptors that agree on the log id before they vote also agree on
- * every store that took part.
+ * Apart from these transitions, only a restart ends OUT. No transition leads back to FORMING. A noted storage id is
+ * written once and does not change before the log is formed, and a log id is a hash of all storage ids. So acceptors
+ * that agree on the log id before they vote also agree on every store that took part.
  */
 final class LogFormation {
 
     /** Another acceptor, as this one knows it. */
     private static final class Peer {
-        /** The storage id that it named first. */
+        /** The first storage id that was heard from the peer. */
         StorageId noted = StorageId.UNKNOWN;
-        /** If it came back with another store: its new id. What it says counts no more. */
+        /** The peer's new storage id, if it came back with another store. Replies from that store do not count. */
         StorageId changed = StorageId.UNKNOWN;
         /** Whether it has noted this acceptor's id. */
         boolean answered;
@@ -61,29 +62,31 @@ final class LogFormation {
     private final int id;
     private final AcceptorRules rules;
     private final Peer[] peers;
-    /** What a log is formed with, once the storage ids are known. */
+    /** The membership that a new log is formed with, once the storage ids are known. */
     private final Membership configured;
     private final @Nullable Continuation continuation;
     private final StorageId own;
-    /** Whether nobody may build on its store: it has failed, or is of a log that ended. */
+    /** Whether the store must not be relied on, because it has failed or belongs to a log that has ended. */
     private boolean storageFailed;
-    /** Learners that have delivered in another log than the one voted in. */
+    /** The learners that have delivered in a log other than the one that this acceptor votes in. */
     private final BitSet learnersElsewhere = new BitSet();
-    /** Whether a learner is known to have delivered in the log voted in. */
+    /** Whether a learner is known to have delivered in the log that this acceptor votes in. */
     private boolean deliveredHere;
     private boolean outForLearners;
 
     private Status status = Status.FORMING;
     private LogId logId = LogId.UNKNOWN;
-    /** The log in which a learner has delivered, as it said. */
+    /** The log in which a learner said that it has delivered, while this acceptor was forming. */
     private LogId deliveredLog = LogId.UNKNOWN;
     private String deliveredBy = "";
     private String reason = "";
     private @Nullable String removed;
-    /** The members that another node told of while this acceptor had no log. */
+    /** The memberships that another node sent while this acceptor had no log. */
     private @Nullable Memberships told;
 
-    /** @param continuation what a log that is formed takes over from a former one; null for nothing */
+    /**
+     * @param continuation what a newly formed log takes over from a former log; null for nothing
+     */
     LogFormation(int id, AcceptorRules rules, Membership configured, @Nullable Continuation continuation,
             AcceptorRecovery recovered) {
         this.id = id;
@@ -110,7 +113,8 @@ final class LogFormation {
         peers[id].noted = own;
         LogId remembered = recovered.logId();
         if (continuation != null && continuation.ends(remembered)) {
-            // As when a destroyed acceptor comes back from a copy. It names no log: learners would take it for that of the others.
+            // This happens when a destroyed acceptor is restored from a copy. The acceptor names no log, because
+            // learners would take the ended log for the log of the other acceptors.
             storageFailed = true;
             stayOut("its store is of log " + remembered + ", which ended at instance " + continuation.lastOf(remembered)
                     + ": another log continues it");
@@ -147,8 +151,9 @@ final class LogFormation {
     }
 
     /**
-     * Sends a form to each other acceptor that does not agree yet; {@code nodes} are those of all acceptors, by id. One that lost its store asks
-     * until it is told who belongs to the cluster: members may include it already, and of that it believes acceptors alone.
+     * Sends a {@link Form} to each other acceptor that does not agree yet. {@code nodes} has the nodes of all
+     * acceptors, by id. An acceptor that lost its store keeps asking until it is told the memberships. They may already
+     * include its new store, and it believes that only when it hears it from an acceptor.
      */
     void ask(List<NodeId> nodes, Effects effects) {
         if (status != Status.FORMING && !(isReplaceable() && told == null)) {
@@ -187,8 +192,9 @@ final class LogFormation {
     }
 
     /**
-     * A configured learner has delivered in a log. One that alone has a store of another log is the one that must refuse; where most have, this log
-     * was formed after all acceptors lost the former.
+     * Records that a configured learner has delivered in a log. If only a minority of the learners has a store of
+     * another log, those learners must refuse to run. If a majority has, all acceptors lost the former log and formed
+     * this one afterwards, and this acceptor stays out.
      */
     void onDelivered(int learnerId, LogId log) {
         if (continuation != null && continuation.ends(log)) {
@@ -218,12 +224,18 @@ final class LogFormation {
         }
     }
 
-    /** A configured learner has delivered nothing: if it had the store of another log, it has a new one now. */
+    /**
+     * Records that a configured learner has delivered nothing. If it had a store of another log, that store was
+     * replaced.
+     */
     void onNothingDelivered(int learnerId) {
         learnersElsewhere.clear(learnerId);
     }
 
-    /** The store has failed, so nobody may build on what this acceptor says any more (rule S2). */
+    /**
+     * Records that the store has failed. The acceptor stays out, because its promises and votes could be lost
+     * (rule S2).
+     */
     void onStorageFailed(String reason) {
         storageFailed = true;
         if (status != Status.OUT) {
@@ -271,9 +283,9 @@ final class LogFormation {
         effects.adopt(memberships);
     }
 
-    /** Returns what an acceptor goes by whose store has the log that it formed and no memberships, as in format 1. */
+    /** Reconstructs the memberships for a store that has a formed log but no memberships, as in store format 1. */
     Memberships remembered() {
-        // The log id says at which level the log was formed, which need not be the level of new logs.
+        // The log may have been formed at another level than the one now configured. The log id shows which level.
         for (int level = Levels.OWN.lowest(); level <= Levels.OWN.highest(); level++) {
             if (candidate().isKnown() && formedAt(level).logId().equals(logId)) {
                 return formedAt(level);
@@ -283,8 +295,8 @@ final class LogFormation {
     }
 
     /**
-     * Takes note of who belongs to the cluster, as another node told. While this acceptor forms a log, that names the log which the others
-     * have formed: with this acceptor's store, or without.
+     * Takes the memberships that another node sent. If this acceptor is still forming a log, they show that the other
+     * acceptors have already formed one, with or without this acceptor's store.
      */
     void onMemberships(Memberships memberships, Effects effects) {
         if (memberships.number() == 0) {
@@ -298,7 +310,7 @@ final class LogFormation {
         } else if (memberships.number() > 1 && memberships.logId().equals(logId)) {
             leaveUnlessNamed(memberships);
         }
-        // Where members have changed, learners have delivered.
+        // If the members of this log have changed, learners must have delivered in it.
         deliveredHere |= memberships.number() > 1 && memberships.logId().equals(logId);
     }
 
@@ -313,7 +325,10 @@ final class LogFormation {
         }
     }
 
-    /** A store that was removed serves what its members decided until the next change, and is never named again (rule M10). */
+    /**
+     * Handles the removal of this acceptor's store. Until the next change the store still serves the instances that its
+     * membership decided, and no later membership names it again (rule M10).
+     */
     private void leaveUnlessNamed(Memberships memberships) {
         if (memberships.newest().names(id, own)) {
             return;
@@ -325,13 +340,18 @@ final class LogFormation {
         }
     }
 
-    /** In words, that its store is a member no more; null while it is one, or never was. */
+    /**
+     * Returns a text that says that the store was removed from the members; null if it is a member, or never was one.
+     */
     @Nullable
     String removed() {
         return removed;
     }
 
-    /** Whether other members may include its store though it stays out: it has lost what it knew, and nothing else is wrong. */
+    /**
+     * Whether a new membership may include this store although the acceptor does not vote. That is so if the acceptor
+     * has lost its former store and nothing else is wrong.
+     */
     private boolean isReplaceable() {
         return (status == Status.OUT || status == Status.REJOINING) && !storageFailed && !outForLearners
                 && !logId.isKnown();
@@ -345,7 +365,7 @@ final class LogFormation {
         }
     }
 
-    /** Whether a log is formed already, as another node told: then no other is formed here. */
+    /** Whether another node has said that a log is already formed. This acceptor then forms no other log. */
     boolean isLogKnown() {
         return told != null;
     }
@@ -371,10 +391,10 @@ final class LogFormation {
     }
 
     /**
-     * Asks the leader, by the status in each beacon, for a change of members that puts this store in the place of the lost
-     * one. A second time changes nothing.
+     * Starts rejoining. The status in each beacon then asks the leader for a change of members that replaces the lost
+     * store with this one. A second call changes nothing.
      *
-     * @return why it cannot; null if it does
+     * @return the reason why the acceptor cannot rejoin; null if it rejoins
      */
     @Nullable
     String rejoin(Effects effects) {
@@ -409,7 +429,7 @@ final class LogFormation {
         };
     }
 
-    /** Says in words whom forming waits for, which log the acceptor votes in, or why it stays out. */
+    /** Returns a text that says which nodes the acceptor waits for, which log it votes in, or why it stays out. */
     String reason() {
         return switch (status) {
             case VOTING -> removed == null ? "votes in log " + logId
@@ -476,7 +496,7 @@ final class LogFormation {
         return peer.answered && peer.logId.equals(candidate());
     }
 
-    /** Stays out if another log than the one that can be formed is known to exist, or to be about to. */
+    /** Makes the acceptor stay out if a log other than the one that it can form exists, or is about to be formed. */
     private void judge() {
         LogId candidate = candidate();
         if (status != Status.FORMING || !candidate.isKnown()) {

@@ -23,11 +23,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The configured nodes around an acceptor. A node has judged already that a sender is who it claims to be. */
+/**
+ * The configured nodes that an acceptor talks to. The node has already checked that a sender is who it claims to be.
+ */
 final class Peers {
 
     private final int id;
-    /** The acceptors that a log is formed by, by id. */
+    /** The acceptors that form a new log, by id. */
     private final List<NodeId> acceptors;
     private List<NodeId> proposersAndLearners;
     private Set<NodeId> proposers;
@@ -43,7 +45,7 @@ final class Peers {
         proposerList = List.copyOf(proposers);
     }
 
-    /** Knows the proposers and learners of a membership, and of the one before. */
+    /** Takes the proposers and learners from the newest two memberships. */
     void use(Memberships memberships) {
         ClusterLayout newest = memberships.newest().layout();
         ClusterLayout previous = memberships.previous() == null ? newest : memberships.previous().layout();
@@ -63,7 +65,7 @@ final class Peers {
         return nodes;
     }
 
-    /** The nodes of the acceptors that a log is formed by, by id. */
+    /** The nodes of the acceptors that form a new log, by id. */
     List<NodeId> acceptors() {
         return acceptors;
     }
@@ -78,7 +80,7 @@ final class Peers {
         return proposersAndLearners;
     }
 
-    /** Returns whether a message is one that its sender can mean: it may say it, and claims no ballot but its own. */
+    /** Returns whether the sender may send this kind of message, and whether a ballot in it is the sender's own. */
     boolean isPlausible(Sender from, AcceptorMessage message) {
         return switch (message) {
             case Prepare prepare -> isProposerOf(prepare.ballot(), from) && prepare.from() >= 1;

@@ -11,7 +11,7 @@ import io.synod.role.Effects;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells what was accepted in pages that fit a datagram each, a bounded number of them for a prepare. */
+/** Answers a prepare with the accepted batches, in a bounded number of pages that each fit a datagram. */
 final class PromisePages {
 
     private final AcceptorSettings settings;
@@ -30,7 +30,7 @@ final class PromisePages {
                 - MessageSize.ofEmptyPromise(settings.layout().acceptors());
     }
 
-    /** Sends the pages from an instance on: some of them, if there are many; the proposer asks for the others. */
+    /** Sends the pages that begin at instance {@code from}. If there are too many, the proposer asks for the rest. */
     void send(NodeId to, Ballot promised, long from, long watermark, Effects effects) {
         long next = from;
         int bytesLeft = settings.replyBytesMax();
@@ -38,7 +38,7 @@ final class PromisePages {
             List<AcceptedEntry> entries = new ArrayList<>();
             long collected = collect(next, entries);
             if (collected < next) {
-                // Nothing more is read back in this round, and the proposer asks again.
+                // This round may read no more from the store. The proposer will ask again.
                 return;
             }
             long through = rules.coveredThrough(collected, accepted.highest());
@@ -60,8 +60,8 @@ final class PromisePages {
      *
      * @param from the first instance of the page
      * @param entries where to put what was accepted, by rising instance
-     * @return the last instance of which {@code entries} tells everything; at or above the highest accepted if nothing
-     *     follows
+     * @return the last instance that the page covers; at or above the highest accepted instance if this is the last
+     *     page
      */
     private long collect(long from, List<AcceptedEntry> entries) {
         int bytes = 0;

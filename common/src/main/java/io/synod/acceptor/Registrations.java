@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The learners and clients that are registered, each until its lease ends, and the lists of nodes that follow from them. */
+/**
+ * Holds the registrations of learners and clients until their leases end, and derives from them which nodes are sent
+ * votes and beacons.
+ */
 final class Registrations {
 
     /**
@@ -24,13 +27,13 @@ final class Registrations {
      * @param incarnation the incarnation that registered
      * @param logId the log it knows, or {@link LogId#UNKNOWN}
      * @param batches whether it wants batches, or only votes
-     * @param envelopes whether their envelopes will do
+     * @param envelopes whether the envelopes of the batches are enough for it
      * @param leaseEndNanos when it is forgotten
      */
     record Registration(NodeId node, long incarnation, LogId logId, boolean batches, boolean envelopes,
             long leaseEndNanos) {}
 
-    /** Whom an accepted goes to, and with what. */
+    /** A node that is sent each {@link Accepted}, and whether it wants the batch, the envelopes or only the vote. */
     private record Recipient(NodeId node, boolean batches, boolean envelopes) {}
 
     private final int clientsMax;
@@ -51,7 +54,7 @@ final class Registrations {
         forBeacons = List.copyOf(new LinkedHashSet<>(always));
     }
 
-    /** Has beacons sent to other nodes, registered or not. */
+    /** Replaces the nodes that are sent beacons even if they are not registered. */
     void useAlways(List<NodeId> nodes) {
         always = nodes;
         relist();
@@ -84,14 +87,14 @@ final class Registrations {
         }
     }
 
-    /** Forgets those that know another log. */
+    /** Drops the registrations that name another log. */
     void keepOnly(LogId logId) {
         if (byNode.values().removeIf(other -> other.logId().isKnown() && !other.logId().equals(logId))) {
             recount();
         }
     }
 
-    /** Forgets those whose lease has ended. */
+    /** Drops the registrations whose lease has ended. */
     void expire(long nowNanos) {
         if (byNode.values().removeIf(registration -> registration.leaseEndNanos() - nowNanos <= 0)) {
             recount();
@@ -99,8 +102,8 @@ final class Registrations {
     }
 
     /**
-     * Sends an accepted to each node once: clients first, since they wait for the answer to what they submitted, then
-     * learners, then the proposer unless it is one of them.
+     * Sends an {@link Accepted} to each node once. Clients come first, because they are waiting for the outcome of
+     * their values. Then come the learners, and then the proposer unless its node is registered too.
      */
     void send(Accepted whole, NodeId proposerNode, Effects effects) {
         if (!proposerNode.equals(proposer)) {

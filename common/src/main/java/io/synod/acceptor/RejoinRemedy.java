@@ -6,10 +6,10 @@ public enum RejoinRemedy {
     NONE,
     /** Tell the acceptor to rejoin. */
     REJOIN,
-    /** Add the acceptor to the members, which do not have its id. */
+    /** Add the acceptor to the members, because no member has its id. */
     ADD,
     /** Stop the acceptor, empty its directory, start it again, and then tell it to rejoin. */
     EMPTY_AND_REJOIN,
-    /** Recover the cluster: nothing is decided without every acceptor, so no other store can take this one's place. */
+    /** Recover the cluster. Every decision needs all acceptors, so no change of members can replace the lost store. */
     NEW_CLUSTER
 }

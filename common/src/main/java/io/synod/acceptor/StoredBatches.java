@@ -4,15 +4,20 @@ import io.synod.protocol.message.AcceptedEntry;
 import java.util.List;
 
 /**
- * What an acceptor's store has of what was accepted. The role keeps only the newest batches in memory, and reads the others back from
- * here. Called by the role's thread.
+ * The accepted batches in an acceptor's store. The role keeps only the newest batches in memory, and reads the others
+ * back through this interface. Called by the role's thread.
  */
 public interface StoredBatches {
 
-    /** Returns what was there at the start. The role takes it over, and changes it. */
+    /**
+     * Returns the index of the batches that were stored at the start. The role takes ownership of it, and changes it.
+     */
     AcceptedPages atStart();
 
-    /** Returns how many {@link AcceptorWrite.BatchAccepted} have become durable since the start; those that were written first. */
+    /**
+     * Returns how many {@link AcceptorWrite.BatchAccepted} writes have become durable since the start. They become
+     * durable in the order in which they were written.
+     */
     long durable();
 
     /**

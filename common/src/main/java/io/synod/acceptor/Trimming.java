@@ -14,8 +14,9 @@ import io.synod.role.Sender;
 import java.util.List;
 
 /**
- * Drops what learners ask to trim, as far as the trim quorum of them has it durably; where the acceptor is nearly full, or members have changed, as far as a
- * smaller one has, so that learners that are down or slow cannot stop the cluster (rule S9).
+ * Drops the instances that learners ask to trim, as far as the trim quorum of learners holds them durably. If the
+ * acceptor is nearly full, or members have changed, a smaller quorum is enough, so that learners that are down or slow
+ * cannot stop the cluster (rule S9).
  */
 final class Trimming {
 
@@ -43,7 +44,10 @@ final class Trimming {
         this.quorum = settings.trimQuorum();
     }
 
-    /** Waits for the learners of other memberships from now on. Those that a log is formed with are configured here. */
+    /**
+     * Takes the learners and the trim quorum from the newest membership. Until members change for the first time, this
+     * acceptor's own configuration applies.
+     */
     void use(Memberships memberships, long nowNanos) {
         Membership newest = memberships.newest();
         if (newest.number() > 1) {
@@ -62,7 +66,8 @@ final class Trimming {
         if (formation.status() != Status.VOTING) {
             counters.notVoting++;
             if (report.storageId().isKnown()) {
-                // Only an acceptor that votes may use it, but it must not believe an older one later.
+                // Only a voting acceptor may use the reported position. The storage id is recorded anyway, so that an
+                // older report is not believed later.
                 reports.report(from.id(), from.incarnation(), report.storageId(), 0);
             }
         } else if (!report.logId().equals(formation.logId()) || !report.storageId().isKnown()) {
@@ -96,7 +101,7 @@ final class Trimming {
         }
     }
 
-    /** Makes room in time: reports come too seldom to wait for the next. */
+    /** Trims in every round while the acceptor is nearly full, because the next report may come too late. */
     void onRound(long nowNanos, Effects effects) {
         if (accepted.isNearlyFull() && formation.status() == Status.VOTING) {
             trimAsFarAsAllowed(nowNanos, effects);
@@ -112,7 +117,7 @@ final class Trimming {
         }
         if (rules.mayTrimByMin(accepted.isNearlyFull())) {
             long most = rules.trimBound(reports.asked(), reports.durableAt(settings.trimMin()));
-            // The learners that are left out may still find the rest here.
+            // Trim only until half of the room is free, so that slower learners may still find the rest here.
             to = most <= accepted.trimPoint() ? to : Math.max(to, Math.min(most, accepted.halfFullPoint()));
         }
         if (to > accepted.trimPoint()) {
@@ -121,7 +126,7 @@ final class Trimming {
         }
     }
 
-    /** The silence of learners counts from now on. */
+    /** Starts measuring the silence of every learner from now. */
     void start(long nowNanos) {
         reports.start(nowNanos);
     }
@@ -142,12 +147,15 @@ final class Trimming {
         return reports.excluded();
     }
 
-    /** The ids of the learners that lack some of what is trimmed, by rising id; one that may not have reported yet is not among them. */
+    /**
+     * The ids of the learners that lack trimmed instances, by rising id. A learner that has not yet had the time to
+     * report is not listed.
+     */
     List<Integer> leftOut(long nowNanos) {
         return reports.below(accepted.trimPoint(), nowNanos, settings.leaseNanos());
     }
 
-    /** Up to where each configured learner has the log durably, by id; 0 if it is not known. */
+    /** The instance up to which each configured learner holds the log durably, by learner id; 0 if it is not known. */
     List<Long> durable() {
         return reports.durable();
     }

@@ -1,6 +1,9 @@
 package io.synod.acceptor;
 
-/** Something accepted cannot be read back from the store: the acceptor must not vote as if nothing had been accepted there. */
+/**
+ * Thrown when an accepted batch cannot be read back from the store. The acceptor must then stop voting, and must not
+ * act as if it had accepted nothing in that instance.
+ */
 public final class UnreadableBatchException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -1,4 +1,4 @@
-/** The acceptor as a deterministic state machine: what it promises, accepts, forgets and says. */
+/** The acceptor as a deterministic state machine that promises, accepts and trims. */
 @NullMarked
 package io.synod.acceptor;
 
