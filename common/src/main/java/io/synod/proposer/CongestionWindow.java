@@ -1,8 +1,9 @@
 package io.synod.proposer;
 
 /**
- * How many bytes may be undecided: grows by one batch a window's worth of decisions while it is the bound, and shrinks by
- * a third, at most once a round trip, when something must be repeated (additive increase, multiplicative decrease).
+ * Limits how many bytes may be undecided, by additive increase and multiplicative decrease. While proposals wait for
+ * the window, it grows by one batch for each full window of decided bytes. When an accept must be repeated, the window
+ * shrinks by a third, at most once in a round trip.
  */
 final class CongestionWindow {
 
@@ -23,7 +24,10 @@ final class CongestionWindow {
         return bytes;
     }
 
-    /** Returns the share of {@code instancesMax} that the window has of its own largest size, at least 8. */
+    /**
+     * Scales {@code instancesMax} by the ratio of the window to its largest size. The result is at least 8, but never
+     * above {@code instancesMax}.
+     */
     int instances(int instancesMax) {
         return (int) Math.min(instancesMax, Math.max(8, instancesMax * bytes / bytesMax));
     }

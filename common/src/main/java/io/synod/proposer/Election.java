@@ -11,18 +11,19 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When to ask for leadership and when to give it up. It knows what acceptors say in their beacons and what leaders say in
- * their heartbeats; all of it is a hint, and safety rests on none of it.
+ * Decides when a proposer campaigns for leadership and when it steps down. It uses the beacons of acceptors and the
+ * heartbeats of leaders. These are only hints, and safety does not depend on them.
  *
- * <p>A proposer asks for leadership once a phase-1 quorum of voting acceptors has not heard a leader for the leader timeout,
- * after a random wait. A promise that rises meanwhile shows another candidate, which is given the leader timeout to
- * finish. Each preemption at least doubles the random wait, so that competing proposers settle on one (L1).
+ * <p>A proposer campaigns, after a random wait, once a phase-1 quorum of voting acceptors has not heard a leader for
+ * the leader timeout. If an acceptor's promise rises meanwhile, there is another candidate, which is given the leader
+ * timeout to finish. Each preemption at least doubles the random wait, so that competing proposers settle on one leader
+ * (L1).
  */
 final class Election {
 
     private static final int BACKOFFS_MAX = 6;
 
-    /** The newest beacon of an acceptor, in which incarnation it sent that, and when it came. */
+    /** The newest beacon of an acceptor, with the incarnation that sent it and the time when it arrived. */
     private record Received(AcceptorBeacon beacon, long incarnation, long nanos) {}
 
     private ProposerSettings settings;
@@ -49,13 +50,19 @@ final class Election {
         this.newest = new Received[Quorums.ACCEPTORS_MAX];
     }
 
-    /** From now on counts the acceptors that decide now; beacons of others are remembered until they do. */
+    /**
+     * Counts only the acceptors of these members from now on. Beacons of other acceptors are kept, in case those
+     * acceptors become members.
+     */
     void use(ProposerSettings members) {
         settings = members;
         campaignNanos = Time.NO_DEADLINE;
     }
 
-    /** Knows the log by its members: of those that formed it too few may be left to name it. */
+    /**
+     * Takes the log id from the memberships if no log is known yet. After changes of members, too few of the acceptors
+     * that formed the log may be left to name it in their beacons.
+     */
     void useLog(LogId known) {
         if (!logId.isKnown()) {
             logId = known;
@@ -66,13 +73,16 @@ final class Election {
         return settings.layout().acceptorIds().contains(acceptor);
     }
 
-    /** Returns the store of an acceptor, member or not, that was heard within the leader timeout; unknown for another. */
+    /**
+     * Returns the storage id of an acceptor, whether or not it is a member. The id is unknown if the acceptor was not
+     * heard within the leader timeout.
+     */
     StorageId storeOf(int acceptor, long nowNanos) {
         Received received = newest[acceptor];
         return received == null || isSilent(acceptor, nowNanos) ? StorageId.UNKNOWN : received.beacon.storageId();
     }
 
-    /** Takes note of a ballot that somebody named: its own ones must be above it. */
+    /** Records a ballot that another node named, so that this proposer's next ballot is above it. */
     void onBallot(Ballot ballot) {
         highestSeen = Ballot.max(highestSeen, ballot);
     }
@@ -128,7 +138,7 @@ final class Election {
         }
     }
 
-    /** Returns whether to ask for leadership now. Draws and cancels the random wait before it. */
+    /** Returns whether to campaign now. Also starts the random wait that precedes a campaign, or cancels that wait. */
     boolean isTimeToCampaign(long nowNanos) {
         if (!settings.layout().proposerIds().contains(settings.id()) || !isLeaderMissed(nowNanos) || !hasRoundsLeft()) {
             campaignNanos = Time.NO_DEADLINE;
@@ -178,7 +188,7 @@ final class Election {
         return drawn;
     }
 
-    /** Its candidacy or leadership failed: the next one waits, longer each time. */
+    /** Delays the next campaign after a failed candidacy or leadership. The delay grows with each failure. */
     void backOff(long nowNanos) {
         long spanNanos = (timeoutNanos / 2) << backoffs;
         backoffs = Math.min(backoffs + 1, BACKOFFS_MAX);
@@ -186,15 +196,16 @@ final class Election {
         campaignNanos = Time.NO_DEADLINE;
     }
 
-    /** Its leadership begins. */
+    /** Records that this proposer's leadership begins. */
     void onElected(long nowNanos) {
         supportedNanos = nowNanos;
     }
 
     /**
-     * Returns whether a leader at {@code own} still has a quorum: it had, within the leader timeout, a phase-2 quorum of
-     * beacons that named it as heard within the leader timeout. Without one it can decide nothing; with one, nobody else
-     * can find a phase-1 quorum that misses it.
+     * Returns whether the leader at ballot {@code own} still has a quorum. It has one if, at some time within the
+     * leader timeout, the beacons of a phase-2 quorum said that they had heard this leader within the leader timeout.
+     * Without such a quorum the leader can decide nothing. With it, no other proposer can find a phase-1 quorum that
+     * hears no leader.
      */
     boolean isSupported(Ballot own, long nowNanos) {
         int hearing = 0;
@@ -233,7 +244,9 @@ final class Election {
         return other ? id : LeaderHint.NOBODY;
     }
 
-    /** The acceptors without a beacon within the leader timeout that says that they vote in this log, as a bit set. */
+    /**
+     * Returns, as a bit set, the acceptors that do not vote in this log or sent no beacon within the leader timeout.
+     */
     int awayBits(long nowNanos) {
         int bits = 0;
         for (int a = 0; a < newest.length; a++) {
@@ -260,15 +273,18 @@ final class Election {
     }
 
     /**
-     * Returns whether an acceptor's newest beacon names the log that this proposer knows. What others say of instances is
-     * about another log, whatever it is, since most messages do not name theirs.
+     * Returns whether an acceptor's newest beacon names the log that this proposer knows. Most messages do not name
+     * their log, so whatever any other acceptor says about instances must be taken to be about another log.
      */
     boolean isOfLog(int acceptor) {
         Received received = newest[acceptor];
         return received != null && logId.isKnown() && received.beacon.logId().equals(logId);
     }
 
-    /** Returns the same of an incarnation of an acceptor: one that restarts may have the store of another log. */
+    /**
+     * Returns whether this incarnation of an acceptor has named the proposer's log. The incarnation matters because an
+     * acceptor may restart with the store of another log.
+     */
     boolean isOfLog(int acceptor, long sender) {
         Received received = newest[acceptor];
         return received != null && received.incarnation == sender && isOfLog(acceptor);
@@ -286,7 +302,9 @@ final class Election {
         return received == null ? Time.NEVER : received.nanos;
     }
 
-    /** Returns whether no beacon of an acceptor came within the leader timeout: what it last said is of the past. */
+    /**
+     * Returns whether no beacon of an acceptor came within the leader timeout, so that its last beacon is out of date.
+     */
     boolean isSilent(int acceptor, long nowNanos) {
         return !Time.within(heardNanos(acceptor), nowNanos, timeoutNanos);
     }

@@ -8,8 +8,8 @@ import io.synod.protocol.message.Repropose;
 import io.synod.role.Effects;
 
 /**
- * Proposes instances again, for learners that cannot see their decision, among the members that decided them: those before the present
- * ones, until all of it is trimmed.
+ * Proposes instances of the previous membership again, among that membership's acceptors, for learners that cannot see
+ * their decision. This is needed until all those instances are trimmed.
  */
 final class FormerMembers {
 
@@ -18,10 +18,12 @@ final class FormerMembers {
     private final long first;
     private final long last;
     private final Reproposals reproposals;
-    /** Up to here an acceptor has dropped what was decided, as it told in this leadership. */
+    /** The highest trim point that an acceptor has named during this leadership. */
     private long trimmed;
 
-    /** @param memberships of which the newest members are the present ones, and others were before */
+    /**
+     * @param memberships the memberships, of which the newest is the present one and {@code before} is the previous one
+     */
     FormerMembers(ProposerSettings present, ProposerRules rules, Memberships memberships, Membership before) {
         this.settings = present.withMembers(before.layout(), before.quorums());
         this.members = before;
@@ -48,7 +50,8 @@ final class FormerMembers {
         if (page.trimPoint() > trimmed) {
             trimmed = page.trimPoint();
             if (!isMember) {
-                // What is under way does not know of it (rule S4); who lacks something asks again.
+                // The reproposal in progress does not know this trim point, so it must end (rule S4). A learner that
+                // still lacks instances will ask again.
                 reproposals.end();
             }
         }
@@ -64,7 +67,7 @@ final class FormerMembers {
         }
     }
 
-    /** The leadership ends. */
+    /** Ends the reproposal in progress, because the leadership ends. */
     void end() {
         reproposals.end();
     }

@@ -4,8 +4,8 @@ import io.synod.protocol.ProtocolLimits;
 import java.util.Arrays;
 
 /**
- * The positions of the known log that others have named, as far as they are facts: what is decided, and what each acceptor has
- * dropped. {@link Proposer} asks {@link Election#isOfLog} first, since most messages do not name their log.
+ * Remembers the facts that other nodes have stated about the log: the watermark and each acceptor's trim point. Most
+ * messages do not name their log, so {@link Proposer} checks {@link Election#isOfLog} before it records a fact here.
  */
 final class KnownPositions {
 
@@ -21,7 +21,7 @@ final class KnownPositions {
         return watermark;
     }
 
-    /** Takes note of a watermark. The last instance that there can be is refused: nothing could be proposed above it. */
+    /** Records a watermark. The highest possible instance is ignored, because nothing could be proposed above it. */
     void noteWatermark(long named) {
         if (named < ProtocolLimits.INSTANCE_MAX) {
             watermark = Math.max(watermark, named);
@@ -35,12 +35,12 @@ final class KnownPositions {
         return risen;
     }
 
-    /** The highest instance that any acceptor has trimmed: only learners are sure to have what lies below. */
+    /** The highest instance that any acceptor has trimmed. Only learners are sure to have the instances up to it. */
     long trimmed() {
         return Arrays.stream(trimPoints).max().orElse(0);
     }
 
-    /** Forgets all: another log is known now. */
+    /** Forgets all positions, because the proposer has changed to another log. */
     void forget() {
         watermark = 0;
         Arrays.fill(trimPoints, 0);

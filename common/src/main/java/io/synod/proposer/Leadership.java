@@ -24,8 +24,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader does: it proposes, in order, first again what phase 1 reported, then what clients submit, keeps both in flight until
- * decided, and sends heartbeats. One object serves all leaderships of a proposer, one after the other.
+ * Does the work of a leader. It first proposes again, in order, what phase 1 reported, and then proposes what clients
+ * submit. It keeps each proposal in flight until it is decided, and sends heartbeats. One object serves successive
+ * leaderships of a proposer.
  */
 final class Leadership {
 
@@ -46,16 +47,17 @@ final class Leadership {
 
     private long fillThrough;
     /**
-     * Up to where no-ops go before all that waits, so that other members take over soon. Acceptors without room take nothing else there, and the
-     * new members may be what frees them (rule M25).
+     * Instances up to this one are filled with no-ops before any waiting value is proposed, so that new members take
+     * over soon. Full acceptors accept nothing else in these instances, and it may take the new members to free their
+     * room (rule M25).
      */
     private long fillFirst;
     private long announcedWatermark;
     private long heartbeatNanos = Time.NEVER;
     private long valuesProposed;
-    /** Other members that were proposed and are not known to be decided, by instance. */
+    /** The memberships that were proposed and are not known to be decided, by instance. */
     private final TreeMap<Long, LogEntry.Members> changes = new TreeMap<>();
-    /** Other members that are to be proposed. */
+    /** The membership that is to be proposed next; null if there is none. */
     private LogEntry.@Nullable Members wanted;
     private @Nullable FormerMembers former;
     /** The first instance that the present members decide. */
@@ -75,18 +77,21 @@ final class Leadership {
         this.heartbeatTo = heartbeatNodes(nodes);
     }
 
-    /** What every log begins with. */
+    /** Returns the first batch of a log, which holds the genesis entry. */
     private Bytes genesis() {
         EntryWriter writer = new EntryWriter(64).genesis(new LogEntry.Genesis(settings.sessionLimits()));
         return (level >= Levels.LINKS ? writer.levelMark() : writer).take();
     }
 
-    /** Proposes what there is at a protocol level. */
+    /** Sets the protocol level, which determines the kinds of entries that the leader proposes. */
     void useLevel(int newLevel) {
         level = newLevel;
     }
 
-    /** Tells all members that it leads, those of both memberships while one takes over from the other. */
+    /**
+     * Takes new memberships. Heartbeats go to the members of both the newest and the previous membership, so that all
+     * of them know the leader during a change.
+     */
     void useMembers(Memberships memberships, @Nullable Membership present) {
         boolean newest = memberships.newest().equals(present);
         firstOfMembers = newest || memberships.previous() == null ? memberships.start() : memberships.previousStart();
@@ -101,7 +106,10 @@ final class Leadership {
         heartbeatTo = heartbeatNodes(nodes);
     }
 
-    /** Its own node only where that hosts an acceptor and a learner too. */
+    /**
+     * Returns the recipients of heartbeats. The leader's own node is one of them only if it is a replica, which also
+     * hosts an acceptor and a learner.
+     */
     private List<NodeId> heartbeatNodes(Set<NodeId> nodes) {
         if (!settings.layout().replicas()) {
             nodes.remove(settings.layout().proposer(settings.id()));
@@ -109,7 +117,7 @@ final class Leadership {
         return List.copyOf(nodes);
     }
 
-    /** Begins: the first instance to propose in is the one above the floor of the phase 1 that was won. */
+    /** Begins a leadership. Its first proposal is in the instance after the floor of the phase 1 that it won. */
     void begin(PhaseOne won) {
         ballot = won.ballot();
         firstOwn = won.floor() + 1;
@@ -121,7 +129,7 @@ final class Leadership {
         pipeline.begin(ballot, firstOwn);
     }
 
-    /** Ends: what is in flight is forgotten. */
+    /** Ends the leadership, and forgets the proposals in flight. */
     void end() {
         pipeline.end();
         reproposals.end();
@@ -132,22 +140,25 @@ final class Leadership {
         wanted = null;
     }
 
-    /** Proposes other members next, ahead of what waits. */
+    /** Schedules a new membership to be proposed next, ahead of the waiting values. */
     void change(LogEntry.Members entry) {
         wanted = entry;
     }
 
-    /** Whether other members are proposed and not known to be decided, or about to be. */
+    /** Whether a new membership is about to be proposed, or was proposed and is not known to be decided. */
     boolean isChanging() {
         return wanted != null || !changes.isEmpty();
     }
 
-    /** Takes the first instance that this leader knows to have decided on other members; null if there is none. */
+    /**
+     * Removes and returns the earliest membership that this leader proposed and knows to be decided, with its instance;
+     * null if there is none.
+     */
     Map.@Nullable Entry<Long, LogEntry.Members> takeDecidedChange() {
         return changes.isEmpty() || changes.firstKey() > pipeline.watermark() ? null : changes.pollFirstEntry();
     }
 
-    /** These members decide up to an instance. */
+    /** Sets the last instance that the present members decide. */
     void endAfter(long instance) {
         pipeline.endAfter(instance);
         fillFirst = Math.max(fillFirst, instance);
@@ -160,33 +171,46 @@ final class Leadership {
         }
     }
 
-    /** A page that may be for an extension of phase 1; the leadership's own phase 1 has taken it already. */
+    /**
+     * Passes a promise page to the reproposals, which may have extended phase 1. The leadership's own phase 1 has
+     * already processed the page.
+     */
     void onPage(int acceptor, PromisePage page, long nowNanos) {
         reproposals.onPage(acceptor, page, nowNanos);
     }
 
-    /** The members before the present ones; null where there are none, or all that they decided is trimmed. */
+    /**
+     * Returns the reproposer for the previous membership; null unless the present members are the newest and have
+     * predecessors.
+     */
     @Nullable
     FormerMembers former() {
         return former;
     }
 
-    /** Everything up to {@code trimPoint} is decided and dropped somewhere: it is never proposed (rule S4). */
+    /**
+     * Records that an acceptor has trimmed up to {@code trimPoint}. Those instances are decided, and are never proposed
+     * (rule S4).
+     */
     void onTrimmed(PhaseOne phaseOne, long trimPoint) {
-        // Another leader may have decided there; whoever trimmed it knows the members that follow from it.
+        // Another leader may have decided something else in these instances. The node that trimmed them knows which
+        // membership resulted.
         changes.headMap(trimPoint, true).clear();
         pipeline.onTrimmed(trimPoint);
         phaseOne.raiseFloor(pipeline.next() - 1);
     }
 
-    /** An acceptor has accepted an instance, of this leader or of one before that no promise told of. */
+    /**
+     * Records the highest instance that an acceptor has accepted, so that the leader fills the log with no-ops up to
+     * it. The instance may come from an earlier leader and be missing from all promises (rule M14).
+     */
     void onAcceptedThrough(long instance) {
         if (instance < ProtocolLimits.INSTANCE_MAX) {
             fillThrough = Math.max(fillThrough, rules.fillsThrough(instance));
         }
     }
 
-    /** A learner cannot see the decision of some instances. */
+    /** Handles the request of a learner that cannot see the decision of some instances. */
     void onRepropose(PhaseOne phaseOne, Repropose request, long nowNanos) {
         if (former != null && former.decided(request.first())) {
             former.onRepropose(phaseOne, request, nowNanos);
@@ -251,7 +275,9 @@ final class Leadership {
         recovered = true;
     }
 
-    /** Proposes what waits, and no-ops up to what acceptors have accepted, as far as the window allows. */
+    /**
+     * Proposes the waiting values, and then no-ops up to the highest accepted instance, as far as the window allows.
+     */
     private void proposeQueued(PhaseOne phaseOne, long nowNanos, Effects out) {
         if (pipeline.next() == 1) {
             propose(phaseOne, genesis(), nowNanos, out);

@@ -4,7 +4,7 @@ import io.synod.protocol.Ballot;
 import io.synod.role.Output;
 
 /**
- * A proposer has changed its state: worth a log line.
+ * Reports that a proposer has changed its state, so that the change can be logged.
  *
  * @param from the state it left
  * @param to the state it is in

@@ -4,7 +4,7 @@ import io.synod.protocol.LogId;
 import io.synod.role.Output;
 
 /**
- * A phase-1 quorum of acceptors names another log than the one that the proposer knew: worth a warning.
+ * Reports that a phase-1 quorum of acceptors names a different log than the proposer knew. This deserves a warning.
  *
  * @param from the log it knew
  * @param to the log it proposes in from now on

@@ -12,13 +12,15 @@ import java.util.Arrays;
  */
 final class LogClock {
 
-    /** A proposer that has no time yet takes one only from clocks that agree so closely. */
+    /** A proposer that has no time yet takes one only when the clocks agree within this many milliseconds. */
     private static final long AGREEMENT_MILLIS = 1_000;
 
-    /** A reading counts for so long. */
+    /** How long a reading counts. */
     private static final long READING_NANOS = 2_000_000_000L;
 
-    /** A delay makes a reading look early, so a higher reading stands for so long against lower ones. */
+    /**
+     * How long a reading is kept in preference to lower ones. A lower reading may only have been delayed on its way.
+     */
     private static final long HIGHEST_NANOS = 500_000_000L;
 
     private static final long NANOS_A_MILLI = 1_000_000;

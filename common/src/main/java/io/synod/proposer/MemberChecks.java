@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Whether the nodes of a membership that is to be proposed are there, so that the cluster works with them (rules M9, M22). */
+/**
+ * Checks, before a membership is proposed, that its nodes are running, so that the cluster keeps working after the
+ * change (rules M9, M22).
+ */
 final class MemberChecks {
 
     private final NodeId self;
@@ -28,10 +31,13 @@ final class MemberChecks {
         this.known = known;
     }
 
-    /** Returns why the members that a change makes of the present ones are not to be proposed now; null if they may be. */
+    /**
+     * Returns why the membership {@code next}, which results from a change, must not be proposed now; null if it may
+     * be.
+     */
     @Nullable
     RefusedException refusal(MembershipChange change, Membership present, Membership next, long nowNanos) {
-        // All are asked before any refusal is returned, so that one round of probes is enough.
+        // All checks run before any refusal is returned, so that one round of probes is enough.
         List<@Nullable RefusedException> refusals = new ArrayList<>();
         for (Place place : change.put()) {
             if (!present.nodes().contains(place.node()) || moves(place.node(), present, next)) {
@@ -53,7 +59,8 @@ final class MemberChecks {
     private @Nullable RefusedException ofPlace(Place place, Membership next, long nowNanos) {
         NodeId node = place.node();
         if (node.equals(self)) {
-            // The only proposer is not heard at another address, since nobody would be there to tell the others of it.
+            // The only proposer cannot simply restart at another address: no leader would be left to tell the other
+            // nodes of the move.
             return new RefusedException(node + " leads, so it runs where it is: "
                     + (next.proposers().size() == 1 ? "add another proposer, then " : "")
                     + "stop it there, and start it at the new address first");

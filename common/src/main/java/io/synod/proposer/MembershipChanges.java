@@ -18,7 +18,10 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Whether other members can be proposed, by what acceptors say of themselves and by {@link MemberChecks} (rules M9, M10). */
+/**
+ * Decides whether a new membership can be proposed, from the acceptors' beacons and from {@link MemberChecks}
+ * (rules M9, M10).
+ */
 final class MembershipChanges {
 
     private final int self;
@@ -39,7 +42,7 @@ final class MembershipChanges {
      * Returns who belongs to the cluster.
      *
      * @param decides whether the newest members decide the next instance
-     * @param leadership that of this proposer; null unless it leads
+     * @param leadership this proposer's leadership; null unless it leads
      */
     MembersView view(Memberships all, boolean decides, @Nullable Leadership leadership, long nowNanos) {
         Set<NodeId> leaving = new LinkedHashSet<>();
@@ -78,9 +81,9 @@ final class MembershipChanges {
     }
 
     /**
-     * Returns the members that a change makes of the present ones.
+     * Checks a change, and returns the membership that results from it.
      *
-     * @param promised the latest store of each acceptor that the promises of this leadership have named
+     * @param promised returns, for an acceptor id, the latest store that the promises of this leadership have named
      * @throws MembershipChange.RefusedException if it cannot be proposed now
      */
     Membership check(MembershipChange change, MembersView view, IntFunction<StorageId> promised, long nowNanos)
@@ -107,7 +110,7 @@ final class MembershipChanges {
             throw refusal;
         }
         for (Member acceptor : view.members().acceptors()) {
-            // One that leaves still counts in the former instances, until they are trimmed.
+            // Leaving acceptors are checked too: they count in the former instances until those are trimmed.
             if (!election.isSilent(acceptor.id(), nowNanos)) {
                 requireNoEarlierRejoin(acceptor);
             }
@@ -128,8 +131,8 @@ final class MembershipChanges {
     }
 
     /**
-     * Returns the change that puts the stores of members which were told to rejoin in the places of those that they lost;
-     * null if none was.
+     * Returns the change that replaces the lost store of each rejoining acceptor with its new store; null if no
+     * acceptor is rejoining.
      */
     @Nullable
     MembershipChange rejoins(Membership present, long nowNanos) {
@@ -146,8 +149,9 @@ final class MembershipChanges {
     }
 
     /**
-     * Earlier builds rejoin by a protocol of their own, under a storage id of a later generation. A leader of such a build
-     * would complete that among the wrong members, and fork the log.
+     * Refuses a change while an acceptor is in the middle of a rejoin of an earlier version. Earlier versions rejoin by
+     * a protocol of their own, under a storage id of a later generation. A leader of such a version would complete the
+     * rejoin among the wrong members, and fork the log.
      */
     private void requireNoEarlierRejoin(Member acceptor) throws MembershipChange.RefusedException {
         AcceptorBeacon beacon = election.beaconOf(acceptor.id());
@@ -167,7 +171,10 @@ final class MembershipChanges {
                         && present.names(acceptor.id(), acceptor.storageId()));
     }
 
-    /** A store that was used before is never named again: it may have missed what was decided since, or be of a log that has ended. */
+    /**
+     * Refuses to add an acceptor whose store was used before. Such a store may have missed later decisions, or may
+     * belong to a log that has ended.
+     */
     private void requireNew(NodeId node, Membership present) throws MembershipChange.RefusedException {
         AcceptorBeacon beacon = node.type().hosts(RoleType.ACCEPTOR) && node.id() < Quorums.ACCEPTORS_MAX
                 ? election.beaconOf(node.id())
@@ -182,7 +189,7 @@ final class MembershipChanges {
         return beacon.logId().isKnown() || !beacon.promised().equals(Ballot.NONE) || beacon.highestAccepted() > 0;
     }
 
-    /** As {@link Proposer#notMoved}. */
+    /** Implements {@link Proposer#notMoved}. */
     List<NodeId> notMoved(List<MembershipChange.Place> places, Membership present, long nowNanos) {
         List<NodeId> heard = new ArrayList<>();
         for (MembershipChange.Place place : places) {

@@ -3,8 +3,9 @@ package io.synod.proposer;
 import java.util.Arrays;
 
 /**
- * The numbers of one session that are taken: disjoint ranges in rising order, each from its first number to before its
- * end. Bounded: when there are too many ranges the lowest is forgotten, so a number that is not taken is never said to be.
+ * The numbers of one session's values that the leader has taken, as disjoint half-open ranges in rising order. When
+ * there are too many ranges, the lowest is forgotten. So a taken number may be reported as free, but a free number is
+ * never reported as taken.
  */
 final class NumberRanges {
 
@@ -13,7 +14,7 @@ final class NumberRanges {
     private long[] bounds = new long[4];
     private int size;
 
-    /** Takes the numbers from {@code first} to before {@code end}. */
+    /** Marks the numbers in {@code [first, end)} as taken. */
     void add(long first, long end) {
         int from = 0;
         while (from < size && bounds[from + 1] < first) {
@@ -34,7 +35,7 @@ final class NumberRanges {
         }
     }
 
-    /** Puts one range where those from {@code from} to {@code to} were. */
+    /** Replaces the ranges at the array indexes {@code [from, to)} with one range. */
     private void replace(int from, int to, long first, long end) {
         int newSize = size - (to - from) + 2;
         if (newSize > bounds.length) {
@@ -46,7 +47,7 @@ final class NumberRanges {
         size = newSize;
     }
 
-    /** Returns the lowest number of {@code first} to before {@code end} that is not taken, or {@code end}. */
+    /** Returns the lowest free number in {@code [first, end)}, or {@code end} if all are taken. */
     long firstFree(long first, long end) {
         for (int i = 0; i < size; i += 2) {
             if (bounds[i] <= first && first < bounds[i + 1]) {
@@ -56,7 +57,7 @@ final class NumberRanges {
         return first;
     }
 
-    /** Returns the number after the highest of {@code first} to before {@code end} that is not taken, or {@code first}. */
+    /** Returns one more than the highest free number in {@code [first, end)}, or {@code first} if all are taken. */
     long freeEnd(long first, long end) {
         for (int i = 0; i < size; i += 2) {
             if (bounds[i] < end && end <= bounds[i + 1]) {

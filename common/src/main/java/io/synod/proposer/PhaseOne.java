@@ -17,17 +17,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Phase 1 of one ballot over a range of instances: asks each acceptor for the pages of its promise, and tells which
- * instances the pages of a phase-1 quorum cover and what was reported there (Lamport, Paxos Made Simple, 2.2;
- * rule S4). Instances are taken out in rising order: {@link #floor} is the last one taken, or known to be decided.
+ * Runs phase 1 of one ballot over a range of instances (Lamport, Paxos Made Simple, 2.2; rule S4). It asks each
+ * acceptor for the pages of its promise. It then knows which instances the pages of a phase-1 quorum cover, and which
+ * values were reported in them. The leader consumes instances in rising order, and {@link #floor} is the last instance
+ * that was consumed or is known to be decided.
  *
- * <p>Pages are asked for a bounded way ahead, so that a long range is recovered in bounded memory. All reports are merged
- * as they come, also those of acceptors that are not counted: each names a proposal that was really made, so the
- * highest of more reports is as good as the highest of a quorum's.
+ * <p>Pages are requested only a bounded distance above the floor, so that a long range is recovered in bounded memory.
+ * All reports are merged as they arrive, even those of acceptors that do not count towards the quorum. That is safe
+ * because each report names a proposal that was really made, so the highest ballot among more reports is as good as the
+ * highest among a quorum's.
  */
 final class PhaseOne {
 
-    /** A page with one storage id for each acceptor of a membership, however many its sender is configured with. */
+    /**
+     * Adapts a page's storage ids to the acceptors of a membership, because the page's sender may be configured with a
+     * different number of acceptors.
+     */
     static PromisePage ofMembers(PromisePage page, Membership members) {
         int acceptors = members.layout().acceptors();
         if (members.number() > 1) {
@@ -40,7 +45,7 @@ final class PhaseOne {
     /** How far ahead of the floor pages are asked for, in instances. */
     static final int LOOKAHEAD_INSTANCES = 8_192;
 
-    /** With as many bytes of reported batches in memory, pages ahead of the floor are not asked for. */
+    /** Once the reported batches in memory reach this many bytes, no pages are requested ahead of the floor. */
     static final int REPORTED_BYTES_MAX = 16 << 20;
 
     private static final long FIRST_RETRY_NANOS = 20_000_000;
@@ -52,7 +57,7 @@ final class PhaseOne {
     private final long last;
     private final long retryNanosMax;
 
-    /** By acceptor: the instances above the floor up to this one are covered by its pages; 0 without a page. */
+    /** By acceptor: the last instance up to which its pages cover all instances above the floor; 0 without a page. */
     private final long[] coverage;
 
     /** By acceptor: the storage ids that its pages name; null without a page. */
@@ -99,19 +104,22 @@ final class PhaseOne {
         Arrays.fill(waitNanos, Math.min(FIRST_RETRY_NANOS, retryNanosMax));
     }
 
-    /** Begins phase 1 of other instances at the same ballot: a promise is per acceptor, not per instance. */
+    /**
+     * Begins phase 1 for other instances at the same ballot. This is allowed because a promise covers all instances.
+     */
     PhaseOne extend(long from, long extensionLast, long nowNanos) {
         return new PhaseOne(settings, rules, ballot, logId, from, extensionLast, nowNanos);
     }
 
-    /** Begins phase 1 of instances that other members decided, at the same ballot. */
+    /** Begins phase 1 at the same ballot among the acceptors of another membership, for instances that they decided. */
     PhaseOne among(ProposerSettings members, long from, long memberLast, long nowNanos) {
         return new PhaseOne(members, rules, ballot, logId, from, memberLast, nowNanos);
     }
 
     /**
-     * Returns whether a page is one that an acceptor can have sent, beyond what its decoding has shown: it names all acceptors,
-     * nothing that was accepted above its own ballot, and no trim point above which nothing could be proposed.
+     * Returns whether a correct acceptor can have sent this page, by checks that the decoder does not make. The page
+     * must have a storage id for each acceptor and no entry above the page's ballot. Its trim point must leave an
+     * instance to propose in.
      */
     boolean isPlausible(PromisePage page) {
         boolean plausible = page.storageIds().size() == coverage.length
@@ -122,7 +130,10 @@ final class PhaseOne {
         return plausible;
     }
 
-    /** Takes a plausible page. Returns whether it was one of this ballot and log and of the acceptor's newest store. */
+    /**
+     * Takes a plausible page. Returns whether the page belongs to this ballot and log, and comes from the acceptor's
+     * newest store.
+     */
     boolean onPage(int acceptor, PromisePage page, long nowNanos) {
         if (!page.ballot().equals(ballot) || !page.logId().equals(logId)
                 || !noteStorageIds(acceptor, page.storageIds())) {
@@ -130,17 +141,18 @@ final class PhaseOne {
         }
         trimPoint = Math.max(trimPoint, rules.decidedThrough(0, page.trimPoint()));
         if (isExhausted()) {
-            // A quorum has told everything: a later page changes nothing.
+            // A quorum has already covered all instances, so a later page changes nothing.
             return true;
         }
-        // A page that begins above the next uncovered instance would leave a hole: the missing one is asked for again.
+        // A page that begins above the next uncovered instance would leave a hole. It is ignored, and the missing page
+        // is requested again.
         if (page.from() <= Math.max(coverage[acceptor], floor) + 1 && page.through() > coverage[acceptor]) {
             merge(page.entries());
             if (page.from() == askedFrom[acceptor]) {
                 roundTripNanos[acceptor] = Math.min(nowNanos - askedNanos[acceptor], FIRST_RETRY_NANOS);
             }
             coverage[acceptor] = page.through();
-            // One prepare is answered by several pages: another is asked for when no further one follows.
+            // Several pages answer one prepare. Send the next prepare only if no further page arrives soon.
             dueNanos[acceptor] = nowNanos + roundTripNanos[acceptor] / 2;
             waitNanos[acceptor] = Math.min(FIRST_RETRY_NANOS, retryNanosMax);
         }
@@ -148,7 +160,10 @@ final class PhaseOne {
         return true;
     }
 
-    /** Takes only the trim point of a page that does not count here: what any acceptor has trimmed is not proposed (rule S4). */
+    /**
+     * Takes only the trim point from a page that does not count towards the quorum. An instance that any acceptor has
+     * trimmed must not be proposed (rule S4).
+     */
     void noteTrimPoint(PromisePage page) {
         if (page.ballot().equals(ballot) && page.logId().equals(logId)
                 && page.trimPoint() < ProtocolLimits.INSTANCE_MAX) {
@@ -166,7 +181,7 @@ final class PhaseOne {
             if (named.get(acceptor).generation() <= known[acceptor].generation()) {
                 return false;
             }
-            // The acceptor answers with a later store: what it told with the former one is void.
+            // The acceptor now answers from a later store, so the pages from its former store are void.
             coverage[acceptor] = 0;
         }
         for (int a = 0; a < known.length; a++) {
@@ -191,7 +206,7 @@ final class PhaseOne {
         }
     }
 
-    /** The highest instance at or below which nothing may be proposed because acceptors have trimmed (rule S4). */
+    /** The highest trim point that an acceptor has named. Nothing may be proposed at or below it (rule S4). */
     long trimFloor() {
         return trimPoint;
     }
@@ -245,7 +260,10 @@ final class PhaseOne {
         return instance > floor && instance <= coveredThrough;
     }
 
-    /** Returns whether a quorum covers everything and all that was reported has been taken: what comes next is free. */
+    /**
+     * Returns whether a quorum covers all instances and every reported value has been consumed. The leader may then
+     * propose its own values.
+     */
     boolean isExhausted() {
         return coveredThrough == PromisePage.NOTHING_ABOVE && reported.isEmpty();
     }
@@ -269,7 +287,10 @@ final class PhaseOne {
                 trimFloor());
     }
 
-    /** Gives up everything at or below {@code instance}: it was taken, or is known to be decided. */
+    /**
+     * Raises the floor to {@code instance}, and drops the reports up to it. Those instances were consumed, or are known
+     * to be decided.
+     */
     void raiseFloor(long instance) {
         if (instance <= floor) {
             return;

@@ -12,10 +12,11 @@ import io.synod.role.Links;
 import java.util.List;
 
 /**
- * Phase 2 of one leadership: a ring of instances, {@code tail <= base <= next}. From {@code base} to {@code next} they are
- * in flight (some of them decided out of order); from {@code tail} to {@code base} they are decided, and kept as long as
- * there is room because an acceptor has not accepted them: stragglers, repeated a few times so that a batch is stored
- * by more than a bare quorum. It counts votes and bounds what is in flight; {@link Retransmission} sends and repeats.
+ * Runs phase 2 of one leadership over a ring of instances, with {@code tail <= base <= next}. The instances from
+ * {@code base} to {@code next} are in flight, though some of them may be decided out of order. The instances from
+ * {@code tail} to {@code base} are stragglers: they are decided, but some acceptor has not accepted them. Stragglers
+ * are kept while there is room and repeated a few times, so that more than a bare quorum stores each batch. This class
+ * counts votes and bounds what is in flight. {@link Retransmission} sends and repeats the accepts.
  */
 final class Pipeline {
 
@@ -55,13 +56,19 @@ final class Pipeline {
         this.datagramShare = settings.batching().batchBytesMax();
     }
 
-    /** Where links are used they control congestion, each for its acceptor, and the window here only bounds memory. */
+    /**
+     * Sets the links. If links are used, each controls congestion for its acceptor, and the window here only bounds
+     * memory.
+     */
     void useLinks(Links newLinks) {
         links = newLinks;
         retransmission.useLinks(newLinks);
     }
 
-    /** How long a batch of several values may be now, in bytes. An acceptor that is down does not make it shorter. */
+    /**
+     * Returns how many bytes a batch of several values may have now. The fastest link decides, so an acceptor that is
+     * down does not make batches smaller.
+     */
     int batchBytes() {
         int bytes = datagramShare;
         for (int i = 0; i < acceptorNodes.size(); i++) {
@@ -77,7 +84,7 @@ final class Pipeline {
         restart(first);
     }
 
-    /** Proposes nothing after an instance, in which these members decide for the last time. */
+    /** Sets the last instance that the present members decide. Nothing is proposed after it. */
     void endAfter(long instance) {
         last = instance;
     }
@@ -96,7 +103,7 @@ final class Pipeline {
         stragglerBytes = 0;
     }
 
-    /** Names the acceptors that vote in this log. To the others nothing is sent. */
+    /** Sets the acceptors that vote in this log. Nothing is sent to other acceptors. */
     void setMembers(int acceptorBits, long nowNanos) {
         retransmission.setMembers(acceptorBits, nowNanos);
         settle();
@@ -106,7 +113,10 @@ final class Pipeline {
         return retransmission.isMember(acceptor);
     }
 
-    /** Returns whether a batch of {@code bytes} may go now; one that is not {@code complete} yields to those in flight. */
+    /**
+     * Returns whether a batch of {@code bytes} may be proposed now. A batch that is not full ({@code complete} is
+     * false) waits for more values while enough instances are undecided.
+     */
     boolean hasRoom(long bytes, boolean complete) {
         if (slots.next() > last) {
             return false;
@@ -129,10 +139,11 @@ final class Pipeline {
     }
 
     /**
-     * Returns whether other members may be proposed now: also with as much in flight as may be, since acceptors without room refuse that until
-     * they have accepted the change (rule M25).
+     * Returns whether a new membership may be proposed now. It may be proposed even if the window is full, because full
+     * acceptors refuse the batches in flight until they have accepted the change (rule M25).
      *
-     * @param distance how many instances later these members take over: no more may be undecided (rule M2)
+     * @param distance how many instances later the new members take over; no more instances than that may be undecided
+     *     (rule M2)
      */
     boolean hasRoomForMembers(int distance) {
         long inFlight = slots.next() - slots.base();
@@ -210,7 +221,7 @@ final class Pipeline {
         limited = false;
     }
 
-    /** Moves the bounds over what is decided, and over what no acceptor must accept any more. */
+    /** Advances the base past decided instances, and the tail past instances that wait for no acceptor's answer. */
     private void settle() {
         slots.raiseBase();
         while (slots.tail() < slots.base() && retransmission.isDone(slots.at(slots.tail()))) {
@@ -227,12 +238,15 @@ final class Pipeline {
         }
     }
 
-    /** An acceptor has dropped something: it has room. */
+    /** Records that an acceptor has trimmed, and so has room again. */
     void onRoom(int acceptor) {
         retransmission.onRoom(acceptor);
     }
 
-    /** Everything up to {@code trimPoint} is decided and dropped by an acceptor: nothing is proposed there any more. */
+    /**
+     * Records that an acceptor has trimmed up to {@code trimPoint}. Those instances are decided, and are no longer
+     * proposed.
+     */
     void onTrimmed(long trimPoint) {
         if (trimPoint < slots.tail()) {
             return;

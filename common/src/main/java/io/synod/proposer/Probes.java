@@ -11,11 +11,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether nodes run where a change of members says, and what learners hold (rules M9, M22). That a node is
- * heard does not show where it is. So each address gets a token of its own, which only the node there can return.
+ * Finds out whether nodes run at the addresses that a change of members names, and how much of the log learners hold
+ * (rules M9, M22). Hearing a node does not show at which address it runs. So each address is sent a token of its own,
+ * which only the node at that address can return.
  *
- * <p>Each question is answered from what came lately, and has the node probed in the next round. Who asks for a change
- * therefore asks again for a while.
+ * <p>Each query is answered from recent responses, and also causes the node to be probed in the next round. A caller
+ * that wants a change must therefore keep asking for a while.
  */
 final class Probes {
 
@@ -45,7 +46,10 @@ final class Probes {
         this.random = random;
     }
 
-    /** Returns whether a node has answered lately from an address, to which this node's datagrams for it go now. */
+    /**
+     * Returns whether a node has recently answered a probe at an address. The caller must already have directed the
+     * datagrams for that node to that address.
+     */
     boolean isAt(NodeId node, String address, long nowNanos) {
         return Time.within(probe(node, address).answeredNanos, nowNanos, freshNanos);
     }

@@ -44,18 +44,20 @@ import org.jspecify.annotations.Nullable;
  * <table>
  * <caption>States</caption>
  * <tr><th>from</th><th>to</th><th>when</th></tr>
- * <tr><td>FOLLOWER</td><td>CANDIDATE</td><td>a phase-1 quorum of acceptors misses a leader, and the random wait is over</td></tr>
+ * <tr><td>FOLLOWER</td><td>CANDIDATE</td><td>a phase-1 quorum of acceptors hears no leader, and the random wait is
+ *     over</td></tr>
  * <tr><td>CANDIDATE</td><td>LEADER</td><td>pages of a phase-1 quorum cover the next instance</td></tr>
  * <tr><td>CANDIDATE</td><td>FOLLOWER</td><td>preempted; a higher leader; another log; no quorum for too long</td></tr>
  * <tr><td>LEADER</td><td>FOLLOWER</td><td>preempted; a higher leader; another log; no quorum hears it</td></tr>
  * </table>
  *
  * No other transition is legal. A leader first proposes again what phase 1 reported, in order, and then what clients
- * submit. When it steps down, it forgets what is in flight: that may be chosen or not, and only the clients know what is still
- * undelivered, and send it again. What waited unproposed is forwarded to the next leader as soon as one is known, a bounded part of
- * it and without an answer, or proposed by this proposer if it leads next.
+ * submit. When it steps down, it forgets the proposals in flight, which may or may not be chosen. Only the clients know
+ * which values are still undelivered, and they send those again. A bounded part of the values that were not proposed
+ * yet is forwarded to the next leader as soon as one is known, and no answer is expected. If this proposer leads next,
+ * it proposes those values itself.
  *
- * <p>A proposer that stops says nothing; its silence makes the next one lead.
+ * <p>A proposer that stops sends no message. Another proposer takes over when the acceptors notice the silence.
  */
 public class Proposer implements Role {
 
@@ -66,7 +68,7 @@ public class Proposer implements Role {
         LEADER
     }
 
-    /** What was done with former members. */
+    /** The counters carried over from the pipelines and leaderships of former memberships. */
     private record Work(long instances, long values, long retransmissions, long mismatches) {
         static final Work NONE = new Work(0, 0, 0, 0);
     }
@@ -85,9 +87,11 @@ public class Proposer implements Role {
     private List<NodeId> acceptors;
 
     private @Nullable Memberships memberships;
-    /** The members that decide the next instance: election, pipeline and leadership work with them alone. */
+    /**
+     * The membership that decides the next instance. The election, the pipeline and the leadership use only this one.
+     */
     private @Nullable Membership members;
-    /** The settings with these members. */
+    /** The settings, with the layout and quorums of {@link #members}. */
     private ProposerSettings present;
     private Links links = Links.NONE;
     private Work formerWork = Work.NONE;
@@ -101,7 +105,7 @@ public class Proposer implements Role {
     private long implausible;
 
     /**
-     * @param settings what it is set to
+     * @param settings the proposer's settings
      * @param incarnation the incarnation of its process, part of each of its ballots
      * @param random source of the random waits that keep proposers apart
      */
@@ -159,8 +163,8 @@ public class Proposer implements Role {
     }
 
     /**
-     * Lets the members take over that decide the next instance, once all before it is decided (rules M1, M2). A leader asks them for their
-     * promises at once, so that it leads them too.
+     * Switches to the membership that decides the next instance, once all earlier instances are decided (rules M1, M2).
+     * A leader runs phase 1 among the new members at once, so that it leads them too.
      */
     private void followMembers(long nowNanos, Effects out) {
         Memberships all = memberships;
@@ -234,20 +238,23 @@ public class Proposer implements Role {
         }
     }
 
-    /** The sender's id as an acceptor that decides now, or -1 if it is none. */
+    /** Returns the sender's id if it is an acceptor within the present members' range of ids, or else -1. */
     private int acceptorId(Sender from) {
         int id = anyAcceptorId(from);
         return id < acceptors.size() ? id : -1;
     }
 
-    /** The sender's id as an acceptor, a member or one to be, or -1 if it is none. */
+    /** Returns the sender's id if it is an acceptor, whether or not it is a member yet, or else -1. */
     private static int anyAcceptorId(Sender from) {
         boolean known = from.node().type().hosts(RoleType.ACCEPTOR) && from.id() >= 0
                 && from.id() < Quorums.ACCEPTORS_MAX;
         return known ? from.id() : -1;
     }
 
-    /** The same if it has named this log since it started, or else -1: most of what acceptors say does not name theirs. */
+    /**
+     * Returns {@link #acceptorId} if the sender has named this log since it started, or else -1. The check is needed
+     * because most messages of acceptors do not name their log.
+     */
     private int acceptorOfLog(Sender from) {
         int acceptor = acceptorId(from);
         return acceptor >= 0 && election.isOfLog(acceptor, from.incarnation()) ? acceptor : -1;
@@ -355,7 +362,7 @@ public class Proposer implements Role {
         }
     }
 
-    /** Puts the stores of acceptors that were told to rejoin in the places of those that they lost. */
+    /** Proposes a change of members that replaces the lost store of each rejoining acceptor with its new store. */
     private void letRejoin(long nowNanos) {
         MembershipChange change = memberships == null ? null : changes.rejoins(memberships.newest(), nowNanos);
         try {
@@ -363,13 +370,14 @@ public class Proposer implements Role {
                 change(change, settings.changes().rejoinDistance(), nowNanos);
             }
         } catch (MembershipChange.RefusedException ignored) {
-            // The next beacon asks again, and members() says what a change waits for.
+            // The next beacon causes another attempt. Meanwhile members() shows what the change waits for.
         }
     }
 
     /**
-     * The acceptors have another log than before: all of them lost their stores and formed a new one. What was known and what waited
-     * was of the former log, and is dropped; a proposer stores nothing.
+     * Changes to a new log, which the acceptors formed after all of them lost their stores. The known positions and the
+     * waiting values belong to the former log, and are dropped. Nothing else needs resetting, because a proposer stores
+     * nothing.
      */
     private void changeLog(LogId former, long nowNanos, Effects out) {
         if (state != State.FOLLOWER) {
@@ -385,7 +393,8 @@ public class Proposer implements Role {
 
     private void onHeartbeat(Sender from, Heartbeat heartbeat, long nowNanos, Effects out) {
         boolean own = from.id() == settings.id();
-        // One of another log, or before the own log is known, tells nothing: its watermark would be of other instances.
+        // Ignore a heartbeat of another log, or one that comes before this proposer knows its log. Its watermark could
+        // refer to another log's instances.
         if (own || heartbeat.ballot().proposerId() != from.id() || !heartbeat.logId().equals(election.logId())) {
             return;
         }
@@ -478,7 +487,7 @@ public class Proposer implements Role {
         leadership.onRound(election.logId(), current, known.watermark(), nowNanos, out);
     }
 
-    /** Other members count once they and all before them are decided (rules M1, M4). */
+    /** Adopts each proposed membership once its instance and all earlier instances are decided (rules M1, M4). */
     private void adoptDecidedMembers(Effects out) {
         for (Map.Entry<Long, LogEntry.Members> decided = leadership.takeDecidedChange(); decided != null; decided =
                 leadership.takeDecidedChange()) {
@@ -493,12 +502,14 @@ public class Proposer implements Role {
     }
 
     /**
-     * Proposes other members (rule M9). They take over {@code distance} instances after the one in which they are decided.
+     * Proposes a change of members (rule M9). The new members take over {@code distance} instances after the instance
+     * in which the change is decided.
      *
-     * @param distance {@link Memberships#ALPHA}; tests have fewer
-     * @return the number of the membership that is proposed: once {@link #members} shows it, or a later one, it is known whether it was this
-     * @throws MembershipChange.RefusedException if it cannot be proposed now; nothing has changed then. Nodes that must be
-     *     heard first are probed, so that a passing refusal is worth another try after a round trip
+     * @param distance {@link Memberships#ALPHA}, or less in tests
+     * @return the number of the proposed membership. Once {@link #members} shows this number or a higher one, the
+     *     caller can tell whether its change was the one decided
+     * @throws MembershipChange.RefusedException if it cannot be proposed now; nothing has changed then. Nodes that must
+     *     be heard first are probed, so after a temporary refusal the caller should try again a round trip later
      */
     public int change(MembershipChange change, int distance, long nowNanos) throws MembershipChange.RefusedException {
         PhaseOne won = phaseOne;
@@ -514,14 +525,16 @@ public class Proposer implements Role {
     }
 
     /**
-     * Returns the acceptors, of some nodes that are said to be elsewhere, that are heard with their stores: they have not moved yet, and the
-     * cluster would lose them.
+     * Returns those acceptors among {@code places} that are to move to a new address, but whose stores are still heard.
+     * They have not moved yet, so the cluster would lose them if the change were made now.
      */
     public List<NodeId> notMoved(List<MembershipChange.Place> places, long nowNanos) {
         return changes.notMoved(places, members(nowNanos).members(), nowNanos);
     }
 
-    /** Returns who belongs to the cluster, and how a change stands. Called on the loop's thread; the view may go to any. */
+    /**
+     * Returns the members and the progress of a change. Call this on the loop's thread; any thread may read the result.
+     */
     public MembersView members(long nowNanos) {
         Memberships all = memberships;
         if (all == null) {
@@ -557,7 +570,7 @@ public class Proposer implements Role {
 
     private void follow(String reason, long nowNanos, Effects out) {
         if (state == State.LEADER) {
-            // What it knows to be decided holds, whoever leads next.
+            // A membership that this leader knows to be decided stays decided, whoever leads next.
             adoptDecidedMembers(out);
         }
         phaseOne = null;
@@ -592,7 +605,7 @@ public class Proposer implements Role {
         };
     }
 
-    /** Returns the state at {@code nowNanos}. Called on the loop's thread; the view may go to any. */
+    /** Returns the state at {@code nowNanos}. Call this on the loop's thread; any thread may read the result. */
     public ProposerView view(long nowNanos) {
         boolean leads = state == State.LEADER;
         List<ProposerView.AcceptorPeer> peers = new ArrayList<>();

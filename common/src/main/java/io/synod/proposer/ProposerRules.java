@@ -10,14 +10,17 @@ import org.jspecify.annotations.Nullable;
 /** The decisions that the safety of a proposer rests on, one method each, so that a test can break each on purpose. */
 class ProposerRules {
 
-    /** Returns whether of two reports of an instance the first is proposed again: the one of the higher ballot (rule S4). */
+    /**
+     * Returns whether a new report of an instance replaces the known one. The report with the higher ballot wins
+     * (rule S4).
+     */
     boolean supersedes(Ballot reported, Ballot known) {
         return reported.isAbove(known);
     }
 
     /**
-     * Returns up to which instance an acceptor has told everything: as far as its pages go, since above them it may have accepted
-     * something (rule S4).
+     * Returns the last instance that an acceptor's promise covers. That is where its pages end, because the acceptor
+     * may have accepted something above them (rule S4).
      *
      * @param covered the last instance that its pages cover
      * @param anyPage whether it has sent a page at all
@@ -27,8 +30,9 @@ class ProposerRules {
     }
 
     /**
-     * Returns whether the promise of an acceptor of storage id {@code own} counts no more, given what another promise calls that
-     * acceptor: an earlier build has let a later store rejoin in its place (rule S10).
+     * Returns whether a promise from the store {@code own} no longer counts, because another promise names the store
+     * {@code named} for the same acceptor. This happens when an earlier version has let a later store rejoin in the
+     * place of {@code own} (rule S10).
      */
     boolean contradicts(StorageId named, StorageId own) {
         return named.isKnown() && named.generation() >= own.generation() && !named.equals(own);
@@ -46,16 +50,16 @@ class ProposerRules {
     }
 
     /**
-     * Returns the instance up to which all is decided, given a watermark and a trim point that somebody named, 0 for none: trimmed is
-     * not empty, so nothing is proposed there (rule S4).
+     * Returns the instance up to which all instances are decided, given a watermark and a trim point that another node
+     * named, each 0 for none. A trimmed instance is decided, not empty, so nothing may be proposed in it (rule S4).
      */
     long decidedThrough(long watermark, long trimPoint) {
         return Math.max(watermark, trimPoint);
     }
 
     /**
-     * Returns up to where a leader fills up with no-ops: an accept that nobody decided would keep reads waiting for as long as no value
-     * comes (rule M14).
+     * Returns the instance up to which a leader fills the log with no-ops. An instance that was accepted but never
+     * decided would otherwise block reads until the next value is submitted (rule M14).
      *
      * @param accepted the highest instance that an acceptor names
      */
@@ -64,8 +68,9 @@ class ProposerRules {
     }
 
     /**
-     * Returns how many acceptors must have trimmed all that former members decided before these may be switched off and another change made:
-     * so many that every later leader hears of it (rules M9, M10).
+     * Returns how many acceptors must have trimmed all instances that the former members decided. Only then may the
+     * former members be switched off and another change be made. The number is large enough that every phase-1 quorum
+     * contains such an acceptor, so every later leader learns of the trim (rules M9, M10).
      */
     int trimmedBeforeChange(Quorums quorums) {
         return quorums.acceptors() - quorums.phase1() + 1;

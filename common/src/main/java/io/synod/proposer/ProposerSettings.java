@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * @param id the proposer's id, from 0
  * @param layout which roles the cluster has
  * @param quorums the quorum sizes
- * @param sessionLimits the bounds that the genesis entry holds, where this proposer forms the log's first batch
+ * @param sessionLimits the bounds to write into the genesis entry, if this proposer proposes the log's first batch
  * @param timing intervals and timeouts
  * @param batching how large an instance's batch may be
  * @param window how much may be in flight
@@ -59,7 +59,10 @@ public record ProposerSettings(
             SettingRange.requireAtLeast("retryNanosMax", retryNanosMax, retryNanosMin);
         }
 
-        /** Returns these with another heartbeat interval and leader timeout, and the longest candidacy in proportion. */
+        /**
+         * Returns a copy with another heartbeat interval and leader timeout. The longest candidacy scales with the
+         * timeout.
+         */
         public Timing withIntervals(long heartbeat, long leaderTimeout) {
             return new Timing(heartbeat, leaderTimeout, 20 * leaderTimeout, retryNanosMin, retryNanosMax);
         }
@@ -74,12 +77,12 @@ public record ProposerSettings(
      *
      * @param valueBytesMax the largest value, in bytes; a larger one is refused
      * @param batchBytesMax the most bytes that a batch of several values has, so that its accept fits a datagram; links
-     *     allow {@linkplain io.synod.role.Links#batchBytes more}, and one larger value has a batch of its own
+     *     allow {@linkplain io.synod.role.Links#batchBytes more}, and a single larger value gets a batch of its own
      * @param valuesMax the most values in an instance, 1 or more; an entry that holds no value counts as one
      */
     public record Batching(int valueBytesMax, int batchBytesMax, int valuesMax) {
 
-        /** What a datagram needs beside the batch of its accept, rounded up generously. */
+        /** The bytes that a datagram with an accept needs in addition to the batch, rounded up generously. */
         public static final int DATAGRAM_OVERHEAD_BYTES = 256;
 
         public static final Batching DEFAULT =
@@ -109,12 +112,12 @@ public record ProposerSettings(
      * How much may be in flight.
      *
      * @param instancesMax the most undecided instances, {@link Memberships#ALPHA} at most (rule M2)
-     * @param partialInstancesMax with as many undecided, a batch that is not full waits for more: so load makes
-     *     batches large, while an idle proposer sends a value at once
+     * @param partialInstancesMax once this many instances are undecided, a batch that is not full waits for more
+     *     values. So batches grow under load, while an idle proposer sends a value at once
      * @param bytesMin the least that loss shrinks the window to, in bytes
      * @param bytesMax the most bytes in undecided instances; one instance may exceed it
      * @param stragglersMax the most decided instances that are kept because an acceptor has not accepted them
-     * @param stragglerBytesMax the most bytes in those
+     * @param stragglerBytesMax the most bytes in those kept instances
      */
     public record Window(
             int instancesMax,
@@ -178,9 +181,9 @@ public record ProposerSettings(
     /**
      * How members are changed.
      *
-     * @param rejoinDistance how many instances after the one in which it is decided a store takes the place of a lost
-     *     one; {@link Memberships#ALPHA}, fewer in tests
-     * @param learnersMin how many learners must stay that hold all that acceptors have trimmed, 1 or more
+     * @param rejoinDistance how many instances after its decision a rejoin takes effect; {@link Memberships#ALPHA}, or
+     *     less in tests
+     * @param learnersMin how many of the learners that stay must hold everything that acceptors have trimmed, 1 or more
      */
     public record Changes(int rejoinDistance, int learnersMin) {
 
@@ -212,7 +215,7 @@ public record ProposerSettings(
                 Queue.DEFAULT, Changes.DEFAULT);
     }
 
-    /** Returns the same for other members of the cluster; this proposer may be none. */
+    /** Returns a copy with other members, which need not include this proposer. */
     ProposerSettings withMembers(ClusterLayout members, Quorums newQuorums) {
         return new ProposerSettings(id, members, newQuorums, sessionLimits, timing, batching, window, queue, changes);
     }

@@ -1,7 +1,7 @@
 package io.synod.proposer;
 
 /**
- * What a proposer has counted since its start, at one moment.
+ * A snapshot of a proposer's counters, which count from its start.
  *
  * @param instancesDecided instances decided in its own leaderships
  * @param valuesProposed clients' values proposed
@@ -10,7 +10,8 @@ package io.synod.proposer;
  * @param forwarded submits forwarded to the leader
  * @param refusedNotVoting accepts refused by acceptors that do not vote
  * @param refusedStorageFull accepts refused by acceptors without room
- * @param checksumMismatches accepteds of its own ballot with the checksum of another batch: somewhere rule S5 is broken
+ * @param checksumMismatches votes at its own ballot with the checksum of another batch, which show that rule S5 was
+ *     broken
  * @param implausible pages of promises dropped because no acceptor can have sent them
  */
 public record ProposerStats(

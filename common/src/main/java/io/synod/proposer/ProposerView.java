@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param ballot the ballot of its candidacy or leadership; the last one otherwise
  * @param leaderId the id of the proposer that leads as far as it knows, or -1
  * @param logId the log that a phase-1 quorum of acceptors named last, or unknown until one did
- * @param watermark the highest instance up to which it knows all to be decided
+ * @param watermark the highest instance up to which it knows all instances to be decided
  * @param nextInstance the next instance it proposes in, when it leads
  * @param recovering whether it leads and still proposes again what phase 1 reported
  * @param storageFull whether so many acceptors have no room that nothing new can be decided
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param queuedBytes bytes of those entries
  * @param counters what it has counted
  * @param acceptors what is known of the acceptors, by id
- * @param member false if it was removed, or is not added yet: then it never asks to lead
+ * @param member false if the proposer was removed or is not added yet; it then never campaigns
  */
 public record ProposerView(
         int id,

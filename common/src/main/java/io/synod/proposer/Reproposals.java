@@ -13,13 +13,14 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes decided instances again for a learner that cannot see their decision: no phase-2 quorum shows them at one ballot any more.
- * The leader extends its phase 1 down to them at its own ballot (a promise is per acceptor, not per instance) and proposes what is
- * reported, one bounded range of what was asked for after the other. An instance is done when a phase-2 quorum has accepted it at this
- * ballot, since that shows it to every learner; a learner continues to ask until it has what it needs.
+ * Proposes decided instances again for a learner that cannot see their decision, because no phase-2 quorum shows them
+ * at one ballot any more. The leader extends its phase 1 down to these instances at its own ballot, which is allowed
+ * because a promise covers all instances. It then proposes the reported values, one bounded range at a time. An
+ * instance is done when a phase-2 quorum has accepted it at this ballot, because every learner can then see the
+ * decision. A learner keeps asking until it has what it needs.
  *
- * <p>In instances that this leadership has proposed in itself only what is reported at its own ballot is proposed: another
- * page may be older than that proposal (S5).
+ * <p>In an instance in which this leadership has already proposed, only a value reported at the leader's own ballot is
+ * proposed again. A page that reports another ballot may be older than that proposal (S5).
  */
 final class Reproposals {
 
@@ -32,7 +33,7 @@ final class Reproposals {
     private static final int REPEATS_MAX = 4;
     private static final long FIRST_WAIT_NANOS = 20_000_000;
 
-    /** How long pages and accepts of a range may take together. */
+    /** How long phase 1 and phase 2 of one range may take together. */
     private static final long SPAN_NANOS_MAX = 2_000_000_000;
 
     private static final class Item {
@@ -46,7 +47,7 @@ final class Reproposals {
         }
     }
 
-    /** What a learner asked for, and the phase 1 that is extended to it. */
+    /** A learner's request: the phase 1 to extend, and the last instance to propose again. */
     private record Request(PhaseOne leadership, long last) {}
 
     private final ProposerSettings settings;
@@ -98,7 +99,7 @@ final class Reproposals {
 
     void onPage(int acceptor, PromisePage page, long nowNanos) {
         if (request != null) {
-            // The phase 1 of the next range begins without what this one was told.
+            // The next range starts a fresh phase 1, so keep the trim point where that range will find it.
             request.leadership.noteTrimPoint(page);
         }
         if (pages != null) {
@@ -125,7 +126,7 @@ final class Reproposals {
      * Proposes what pages have shown, and repeats what no quorum has accepted yet.
      *
      * @param firstOwn the first instance that this leadership has proposed in itself
-     * @param members tells whether an acceptor votes in this log; to others nothing is sent
+     * @param members tells whether an acceptor votes in this log; nothing is sent to other acceptors
      */
     void onRound(long firstOwn, IntPredicate members, long nowNanos, Effects out) {
         if (!isActive()) {

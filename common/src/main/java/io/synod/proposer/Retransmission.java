@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Sends the accepts of a {@link Pipeline} to the acceptors that vote in the leader's log, and repeats them: when one sent later
- * was answered earlier (a gap: on a path that mostly keeps order it is lost), and when the acceptor's timer
- * runs out. The first costs a round trip and does the work while there is traffic; the second is for the tail and for an
- * acceptor that is away. To one without room a single accept is repeated from time to time.
+ * Sends the accepts of a {@link Pipeline} to the acceptors that vote in the leader's log, and repeats lost accepts. An
+ * accept is repeated in two cases. The first is a gap: the acceptor has answered an accept that was sent later, which
+ * on a path that mostly keeps order means a loss. This costs one round trip, and repairs most losses while there is
+ * traffic. The second is that the acceptor's timer runs out, which covers the last accepts of a burst and an acceptor
+ * that is down. An acceptor without room is sent only a single accept from time to time.
  *
- * <p>Where links are used they repair loss, and the timer waits until an accept has arrived ({@link LinkWait}).
+ * <p>If links are used, they repair losses, and the timer waits until the link has delivered the accept
+ * ({@link LinkWait}).
  */
 final class Retransmission {
 
@@ -34,7 +36,7 @@ final class Retransmission {
     /** By acceptor: no instance below this one waits for its answer. */
     private final long[] cursors;
 
-    /** By acceptor: the latest accept that it answered at the first sending, by the number of that sending, and its instance. */
+    /** By acceptor: the send number and the instance of the latest accept that it answered without a repeat. */
     private final long[] answeredStamps;
 
     private final long[] answeredInstances;
@@ -66,7 +68,7 @@ final class Retransmission {
         links = newLinks;
     }
 
-    /** Forgets what was waited for; the next instance is {@code first}. */
+    /** Forgets all outstanding answers. The next instance is {@code first}. */
     void restart(long first) {
         gapSuspects = 0;
         full = 0;
@@ -77,7 +79,10 @@ final class Retransmission {
         }
     }
 
-    /** Names the acceptors that vote in this log. To the others nothing is sent: an accept does not name its log. */
+    /**
+     * Sets the acceptors that vote in this log. Nothing is sent to other acceptors, because an accept does not name its
+     * log.
+     */
     void setMembers(int acceptorBits, long nowNanos) {
         int changed = members ^ acceptorBits;
         members = acceptorBits;
@@ -110,7 +115,7 @@ final class Retransmission {
         }
     }
 
-    /** An acceptor has voted in an instance for the first time. */
+    /** Records an acceptor's first vote in an instance. */
     void onVote(int acceptor, long instance, long nowNanos) {
         Slot slot = slots.at(instance);
         if (slot.repeats[acceptor] == 0) {
@@ -121,15 +126,16 @@ final class Retransmission {
                 gapSuspects |= 1 << acceptor;
             }
         } else if (links.areUsed()) {
-            // A link hardly loses the first sending, so the answer is to that one. Without this sample a wait that is
-            // shorter than the acceptor's sync would never grow.
+            // A link seldom loses a message, so the vote is taken to answer the first copy of the accept. Without this
+            // sample, a timeout that is shorter than the acceptor's sync would never grow.
             timers[acceptor].onSample(Math.min(nowNanos - slot.firstSentNanos, retryNanosMax));
         }
         timers[acceptor].onAnswer(nowNanos);
     }
 
     void onRefused(int acceptor, AcceptRefused.Reason reason, long nowNanos) {
-        // It answers, but more of the same will not help it: only the timer repeats, with the longest wait.
+        // The acceptor is up but refuses, so quick repeats will not help. Only the timer repeats, with the longest
+        // wait.
         gapSuspects &= ~(1 << acceptor);
         timers[acceptor].postponeTo(nowNanos + retryNanosMax);
         if (reason == AcceptRefused.Reason.STORAGE_FULL) {
@@ -137,12 +143,12 @@ final class Retransmission {
         }
     }
 
-    /** An acceptor has accepted, or dropped, something: it has room. */
+    /** Records that an acceptor has accepted or trimmed something, and so has room. */
     void onRoom(int acceptor) {
         full &= ~(1 << acceptor);
     }
 
-    /** Nothing is in flight, so only the answer to the next instance can tell whether there is room. */
+    /** Forgets which acceptors are full. With nothing in flight, only the answer to the next accept can show that. */
     void onIdle() {
         full = 0;
     }
@@ -244,7 +250,10 @@ final class Retransmission {
         out.send(acceptors.get(acceptor), accept);
     }
 
-    /** Returns the lowest instance that waits for an acceptor's answer, or the next. */
+    /**
+     * Returns the lowest instance that waits for an acceptor's answer, or the next instance to propose in if none
+     * waits.
+     */
     private long firstWaiting(int acceptor) {
         long i = Math.max(cursors[acceptor], slots.tail());
         while (i < slots.next() && isSettled(slots.at(i), acceptor)) {

@@ -3,8 +3,8 @@ package io.synod.proposer;
 import io.synod.role.RoundTripEstimator;
 
 /**
- * The one retransmission timer of an acceptor, as RFC 6298, section 5, has it: the wait follows the measured round trip, is
- * doubled each time the timer runs out, and is taken back by the next answer.
+ * The retransmission timer for one acceptor, as in RFC 6298, section 5. The timeout follows the measured round trip. It
+ * doubles each time the timer runs out, and the next answer resets it.
  */
 final class RetransmissionTimer {
 
@@ -22,7 +22,7 @@ final class RetransmissionTimer {
         this.rtoNanosMax = rtoNanosMax;
     }
 
-    /** An accept that was sent once was answered after this time. */
+    /** Records the round trip of an accept. */
     void onSample(long rttNanos) {
         roundTrip.onSample(rttNanos);
     }
@@ -43,7 +43,7 @@ final class RetransmissionTimer {
         return Math.min(rtoNanosMax, baseNanos() << backoff);
     }
 
-    /** When it runs out; {@link Time#NO_DEADLINE} while it does not run. */
+    /** When the timer runs out; {@link Time#NO_DEADLINE} while it is stopped. */
     long dueNanos() {
         return dueNanos;
     }
@@ -67,7 +67,7 @@ final class RetransmissionTimer {
         dueNanos = nowNanos + rtoNanos();
     }
 
-    /** The acceptor has no room, or its link is still at work: it is asked again no sooner than this. */
+    /** Postpones the next repeat, because the acceptor has no room or its link still carries the accept. */
     void postponeTo(long deadlineNanos) {
         dueNanos = deadlineNanos;
     }
@@ -76,7 +76,7 @@ final class RetransmissionTimer {
         dueNanos = Time.NO_DEADLINE;
     }
 
-    /** Forgets the timer and the back-off, keeps what was measured. */
+    /** Stops the timer and resets the back-off, but keeps the measured round trip. */
     void reset() {
         backoff = 0;
         dueNanos = Time.NO_DEADLINE;

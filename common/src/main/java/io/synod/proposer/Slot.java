@@ -3,10 +3,13 @@ package io.synod.proposer;
 import io.synod.protocol.message.Accept;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@link Pipeline} knows of one instance; reused for others later. The accept is null once all have accepted. */
+/**
+ * The state of one instance in a {@link Pipeline}. A slot is reused for later instances. Its accept is null once all
+ * acceptors have accepted it.
+ */
 final class Slot {
 
-    /** By acceptor: when the accept was sent to it last, and the number of that sending. */
+    /** By acceptor: when the accept was last sent to it, and the sequence number of that send. */
     final long[] sentNanos;
 
     final long[] stamps;
@@ -32,7 +35,7 @@ final class Slot {
         repeats = new byte[acceptors];
     }
 
-    /** Takes another instance's accept. */
+    /** Reuses this slot for the accept of another instance. */
     void fill(Accept filled) {
         accept = filled;
         checksum = filled.value().checksum();

@@ -17,7 +17,10 @@ final class SlotRing {
         this.acceptors = acceptors;
     }
 
-    /** Returns the slot of an instance from the tail up to, and not including, the next; or that of the next, to be filled. */
+    /**
+     * Returns the slot of an instance from the tail up to and including {@link #next()}, whose slot is yet to be
+     * filled.
+     */
     Slot at(long instance) {
         Slot slot = ring[(int) instance & mask];
         if (slot == null) {
@@ -47,7 +50,7 @@ final class SlotRing {
         return instance >= tail && instance < next;
     }
 
-    /** Forgets all; the next instance is {@code first}. */
+    /** Empties the ring. The next instance is {@code first}. */
     void restart(long first) {
         for (long i = tail; i < next; i++) {
             at(i).accept = null;
@@ -61,7 +64,7 @@ final class SlotRing {
         next++;
     }
 
-    /** Moves the base over what is decided. */
+    /** Advances the base past all consecutive decided instances. */
     void raiseBase() {
         while (base < next && at(base).decided) {
             base++;

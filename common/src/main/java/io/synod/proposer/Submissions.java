@@ -14,12 +14,13 @@ import io.synod.role.Sender;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients submit, directly or through another proposer: a leader queues or refuses it, another proposer forwards it to
- * the leader that it knows, once, or refuses it. It also forwards what a leadership left unproposed.
+ * Handles the entries that clients submit, directly or through another proposer. A leader queues or refuses them. A
+ * proposer that does not lead forwards them once to the leader that it knows, or refuses them. This class also forwards
+ * the entries that were still queued when a leadership ended.
  */
 final class Submissions {
 
-    /** How much of what waits is forwarded to the next leader. */
+    /** The most bytes of queued entries that are forwarded to the next leader. */
     private static final int LEFTOVER_BYTES_MAX = 1 << 20;
 
     private ProposerSettings settings;
@@ -35,7 +36,7 @@ final class Submissions {
         this.queue = queue;
     }
 
-    /** The cluster has other members from now on. */
+    /** Switches to the settings of a new membership. */
     void use(ProposerSettings members) {
         settings = members;
     }
@@ -51,7 +52,10 @@ final class Submissions {
         }
     }
 
-    /** What is for another log has no leader here: a session of that log may have the id of one in this. */
+    /**
+     * Queues entries, or returns why they are refused. Entries for another log are refused as having no leader, because
+     * a session of that log may have the same id as a session of this log.
+     */
     private SubmitRefused.@Nullable Reason offer(LogId logId, long client, Bytes entries, boolean open, long nowNanos) {
         return logId.equals(election.logId())
                 ? queue.offer(client, entries, open, nowNanos)
@@ -75,7 +79,10 @@ final class Submissions {
         out.send(client, new LeaderHint(leaderId));
     }
 
-    /** No proposer takes what does not fit a forward, so it does not matter which one the client has chosen. */
+    /**
+     * Whether a submit is too large to be forwarded. The leader refuses such a submit too, so that the outcome does not
+     * depend on which proposer the client chose.
+     */
     private static boolean isTooLarge(Submit submit) {
         return submit.entries().length() > ProtocolLimits.BATCH_BYTES_MAX;
     }
@@ -105,7 +112,7 @@ final class Submissions {
         }
     }
 
-    /** The leader refuses what was forwarded to it: the client is told. */
+    /** Passes the leader's refusal of a forwarded submit on to the client. */
     void onForwardRefused(ForwardRefused refused, Effects out) {
         if (refused.client() == 0 || refused.attempt() == Forward.NO_ATTEMPT) {
             return;
@@ -147,7 +154,7 @@ final class Submissions {
         }
     }
 
-    /** Drops what waits; the clients, who know what is undelivered, send it again. */
+    /** Drops the queued entries. Clients know which of their values are undelivered, and send those again. */
     void drop() {
         queue.drain(0, (client, entry) -> {});
     }

@@ -5,14 +5,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Which values of which sessions the leader took some seconds ago at most, by their numbers: what a client sends again too early
- * need not be proposed again. What is forgotten is only proposed twice, and learners deliver it once. So it is bounded, and it
- * must not last: a value that was decided before its turn may have found no room at the learners (rule S8), and then only
- * what the client sends again brings it back.
+ * Remembers, by session and number, which values the leader has taken in the last few seconds. A value that a client
+ * sends again too early then need not be proposed twice. Forgetting a value is harmless, because it is merely proposed
+ * twice and learners deliver it once, so the memory can be bounded. Values also must be forgotten after a while.
+ * Learners may have had no room for a value that was decided before its turn (rule S8), and then only the client's
+ * repeat can get it delivered.
  */
 final class TakenNumbers {
 
-    /** For how long a number is remembered at least; at most twice as long. A client waits a second at most, then sends again. */
+    /**
+     * A number is remembered at least this long, and at most twice as long. A client waits at most a second before it
+     * sends a value again.
+     */
     static final long REMEMBERED_NANOS = 2_000_000_000L;
 
     private final int sessionsMax;
@@ -20,7 +24,9 @@ final class TakenNumbers {
     private Map<SessionId, NumberRanges> older;
     private long turnNanos = Long.MIN_VALUE;
 
-    /** @param sessionsMax of how many sessions it remembers numbers at a time, the ones used last */
+    /**
+     * @param sessionsMax for how many of the most recently used sessions numbers are remembered
+     */
     TakenNumbers(int sessionsMax) {
         this.sessionsMax = sessionsMax;
         this.newer = newMap();
@@ -51,7 +57,7 @@ final class TakenNumbers {
         newer.computeIfAbsent(session, absent -> new NumberRanges()).add(first, end);
     }
 
-    /** Returns the lowest number of {@code first} to before {@code end} that is not taken, or {@code end}. */
+    /** Returns the lowest free number in {@code [first, end)}, or {@code end} if all are taken. */
     long firstFree(SessionId session, long first, long end) {
         long free = first;
         NumberRanges before = older.get(session);
@@ -65,7 +71,7 @@ final class TakenNumbers {
         return free;
     }
 
-    /** Returns the number after the highest of {@code first} to before {@code end} that is not taken, or {@code first}. */
+    /** Returns one more than the highest free number in {@code [first, end)}, or {@code first} if all are taken. */
     long freeEnd(SessionId session, long first, long end) {
         long free = end;
         NumberRanges now = newer.get(session);

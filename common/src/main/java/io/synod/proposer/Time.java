@@ -1,12 +1,12 @@
 package io.synod.proposer;
 
-/** Points in monotonic time, in nanoseconds, and two that are outside of it. */
+/** Helps with points in monotonic time, in nanoseconds, and defines two sentinel values. */
 final class Time {
 
-    /** A deadline that does not come. */
+    /** A deadline that is never reached. */
     static final long NO_DEADLINE = Long.MAX_VALUE;
 
-    /** Something that has not happened yet. */
+    /** The time of an event that has not happened yet. */
     static final long NEVER = Long.MIN_VALUE;
 
     private Time() {}
