@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * What a learner knows of each acceptor, and how it gets votes and batches from them: it registers at each, and again before the
- * lease runs out; asks one of them for batches, and another when that one is silent while others speak; and deregisters at the end.
- * Votes count only from an acceptor that has named its log since it started, if that is this learner's.
+ * Tracks what a learner knows of each acceptor, and keeps votes and batches coming from the acceptors. The learner
+ * registers at each acceptor, renews the registration before its lease ends, and deregisters when it stops. It asks one
+ * acceptor, its source, for batches, and changes the source if that acceptor is silent while others are heard. An
+ * acceptor's votes count only if the acceptor has named this learner's log since it started.
  */
 final class AcceptorTracker {
 
@@ -30,7 +31,7 @@ final class AcceptorTracker {
         boolean out;
         boolean registered;
         long spokeNanos;
-        /** Since when others vote and this one does not; {@link #NEVER} if they do not. */
+        /** Since when other acceptors have voted while this one has not; {@link #NEVER} if it has kept up. */
         long missedSinceNanos = NEVER;
         long registerSentNanos;
         long nextRegisterNanos;
@@ -44,9 +45,12 @@ final class AcceptorTracker {
 
     private LogId logId;
     private int source;
-    /** The highest watermark that heartbeats named; they do not say of which log. */
+    /** The highest watermark that heartbeats of this learner's log named. */
     private long heartbeatWatermark;
-    /** The highest trim point that acceptors named which do not decide now: who is behind may have missed those that do. */
+    /**
+     * The highest trim point named by acceptors outside the present members. A learner that is behind may no longer
+     * hear the acceptors that decided its next instance.
+     */
     private long trimmedElsewhere;
     private long votedNanos;
     private long nextSourceCheckNanos;
@@ -61,12 +65,13 @@ final class AcceptorTracker {
         for (int i = 0; i < states.length; i++) {
             states[i] = new State();
         }
-        // In a replica the acceptor next door costs no datagram; elsewhere learners spread over the acceptors.
+        // A replica uses its own acceptor as the source, which costs no datagram. Other learners choose at random, to
+        // spread the load.
         source = settings.layout().replicas() && !settings.ownSessions() && isMember(settings.id()) ? settings.id()
                 : settings.layout().acceptorNodes().get(random.nextInt(settings.quorums().acceptors())).id();
     }
 
-    /** Whether an acceptor decides now. */
+    /** Whether an acceptor belongs to the membership that decides the next instance. */
     private boolean isMember(int acceptor) {
         return settings.layout().acceptorIds().contains(acceptor);
     }
@@ -95,7 +100,7 @@ final class AcceptorTracker {
         return source;
     }
 
-    /** Says whether the envelopes of batches will do, and tells the source at once if that is news. */
+    /** Sets whether envelopes are enough instead of batches, and tells the source at once if that has changed. */
     void askForEnvelopes(boolean wanted, long nowNanos) {
         if (wanted != envelopes) {
             envelopes = wanted;
@@ -103,12 +108,12 @@ final class AcceptorTracker {
         }
     }
 
-    /** Whether the envelopes of batches will do. */
+    /** Whether the learner asks for envelopes instead of batches. */
     boolean asksForEnvelopes() {
         return envelopes;
     }
 
-    /** The highest watermark that anyone named, of the acceptors those of this learner's log. */
+    /** The highest watermark that heartbeats or the acceptors of this learner's log have named. */
     long watermark() {
         return Math.max(heartbeatWatermark, present());
     }
@@ -126,26 +131,28 @@ final class AcceptorTracker {
         heartbeatWatermark = Math.max(heartbeatWatermark, watermark);
     }
 
-    /** How far an acceptor of this learner's log has trimmed; 0 for one of another log, whose instances are others. */
+    /**
+     * Returns an acceptor's trim point; 0 if the acceptor belongs to another log, whose instances mean nothing here.
+     */
     long trimPoint(int acceptor) {
         return isOfLog(acceptor) ? states[acceptor].trimPoint : 0;
     }
 
-    /** An acceptor that does not decide the next instance has trimmed the log. */
+    /** Records the trim point of an acceptor outside the membership that decides the next instance. */
     void onTrimmedElsewhere(LogId log, long named) {
         if (log.isKnown() && log.equals(logId)) {
             trimmedElsewhere = Math.max(trimmedElsewhere, named);
         }
     }
 
-    /** How far acceptors have trimmed that do not decide the next instance. */
+    /** The highest trim point of the acceptors outside the membership that decides the next instance. */
     long trimmedElsewhere() {
         return trimmedElsewhere;
     }
 
     /**
-     * An acceptor named its trim point. Where it did not name its log, that is the log that it named last; the trim point of another
-     * log is kept, and counts only if this learner joins that log.
+     * Records an acceptor's trim point, which refers to the log that the acceptor named last. The trim point of another
+     * log is kept, but counts only if this learner joins that log.
      */
     void onTrimPoint(int acceptor, long named) {
         State state = states[acceptor];
@@ -158,9 +165,10 @@ final class AcceptorTracker {
     }
 
     /**
-     * A message of an acceptor has come. One that has restarted knows nothing of what was said to it before.
+     * Records that an acceptor was heard. If the acceptor has restarted, its state here is reset, because it has
+     * forgotten this learner's registration.
      *
-     * @return whether it has restarted
+     * @return whether the acceptor has restarted
      */
     boolean onMessage(int acceptor, long incarnation, long nowNanos) {
         State state = states[acceptor];
@@ -168,7 +176,8 @@ final class AcceptorTracker {
         if (restarted) {
             State fresh = new State();
             fresh.incarnation = incarnation;
-            // If it speaks for the first time, what was sent to it at the start may still be on its way.
+            // If this is the first message ever from the acceptor, the registration sent at the start may still be on
+            // its way, so it is not repeated at once.
             fresh.registerSentNanos = state.registerSentNanos;
             fresh.nextRegisterNanos = state.incarnation == 0 ? state.nextRegisterNanos : nowNanos;
             states[acceptor] = fresh;
@@ -229,7 +238,7 @@ final class AcceptorTracker {
         }
     }
 
-    /** Returns whether an acceptor belongs to this learner's log, as it has said since it started. */
+    /** Returns whether an acceptor has named this learner's log since the acceptor started. */
     boolean isOfLog(int acceptor) {
         return logId.isKnown() && states[acceptor].logId.equals(logId);
     }
@@ -239,7 +248,9 @@ final class AcceptorTracker {
         return otherLog().isKnown();
     }
 
-    /** Joins the log of the acceptors, and forgets what was said of the former; only while nothing was delivered. */
+    /**
+     * Joins the acceptors' log, and forgets the watermark of the former log. Allowed only if nothing was delivered yet.
+     */
     void joinOtherLog() {
         LogId other = otherLog();
         if (other.isKnown()) {
@@ -263,7 +274,10 @@ final class AcceptorTracker {
         return LogId.UNKNOWN;
     }
 
-    /** Returns whether this learner is registered at a phase-1 quorum of this log: then {@link #present} is the present. */
+    /**
+     * Returns whether this learner is registered at a phase-1 quorum of its log. Only then does {@link #present} tell
+     * how far the log has come.
+     */
     boolean knowsPresent() {
         int registered = 0;
         for (int acceptor = 0; acceptor < states.length; acceptor++) {
@@ -272,7 +286,10 @@ final class AcceptorTracker {
         return registered >= settings.quorums().phase1();
     }
 
-    /** Returns whether an acceptor may have an instance: as far as is known it has not trimmed it, nor lost its store. */
+    /**
+     * Returns whether an acceptor may have an instance: as far as is known, it has neither trimmed the instance nor
+     * lost its store.
+     */
     boolean mayHave(int acceptor, long instance) {
         return isMember(acceptor) && trimPoint(acceptor) < instance && !states[acceptor].out;
     }
@@ -287,7 +304,7 @@ final class AcceptorTracker {
         return false;
     }
 
-    /** Returns whether an acceptor spoke lately, and votes in this learner's log. */
+    /** Returns whether an acceptor was heard recently, and votes in this learner's log. */
     boolean speaks(int acceptor, long nowNanos) {
         State state = states[acceptor];
         return state.incarnation != 0
@@ -325,7 +342,10 @@ final class AcceptorTracker {
         }
     }
 
-    /** Tells all acceptors that this learner has delivered in another log than theirs: it registers no more. */
+    /**
+     * Tells all acceptors that this learner has delivered in a log other than theirs. This is the learner's last
+     * registration.
+     */
     void tellOtherLog(long delivered, Effects effects) {
         effects.send(settings.layout().acceptorNodes(), new RegisterLearner(logId, delivered, false));
     }

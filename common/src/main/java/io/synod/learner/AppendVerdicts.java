@@ -5,10 +5,13 @@ import io.synod.protocol.stream.Place;
 import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The verdicts of the newest appends, for the clients that ask. They are no part of the log's state, so a learner may not know one. */
+/**
+ * Remembers the verdicts of the newest appends, for clients that ask for them. Verdicts are not part of the log's
+ * state, so a learner may not know a verdict.
+ */
 final class AppendVerdicts {
 
-    /** A client asks within a round trip, and has at most 4,096 questions open. */
+    /** This many are enough, because a client asks within a round trip and has at most 4,096 questions open. */
     private static final int VERDICTS_MAX = 1 << 15;
 
     private record Submitted(SessionId session, long number) {}

@@ -5,15 +5,15 @@ import io.synod.role.LinkState;
 import io.synod.role.Links;
 
 /**
- * Says how long a missing batch may still be coming over a link. A link repairs loss itself and keeps the order, so asking
- * meanwhile would only have another acceptor send the same bytes.
+ * Estimates how long a missing batch may still be on its way over a link. A link repairs losses itself and keeps the
+ * order, so a request during that time would only make another acceptor send the same bytes.
  */
 final class ComingBatches {
 
-    /** A source may get a batch later than a quorum does, by the time that its bytes take at 80 Mbit/s. */
+    /** The source may receive a batch later than the quorum does, by the time that the batch takes at 80 Mbit/s. */
     private static final long LAG_NANOS_PER_BYTE = 100;
 
-    /** The source may also be slower than the quorum by a sync, and by its turn at a processor. */
+    /** The source may also lag behind the quorum by the time of a sync and of a wait for a processor. */
     private static final long LAG_NANOS = 20_000_000;
 
     private final ClusterLayout layout;
@@ -25,7 +25,7 @@ final class ComingBatches {
 
     private long headWhenAsked;
 
-    /** When a batch was last seen coming. */
+    /** When the link was last seen receiving a batch. */
     private long seenNanos = Long.MIN_VALUE;
 
     ComingBatches(ClusterLayout layout, VoteWindow window, AcceptorTracker acceptors) {
@@ -40,10 +40,11 @@ final class ComingBatches {
     }
 
     /**
-     * Returns until when the next instance is not to be asked for; no later than now if it may be.
+     * Returns the time before which the next instance should not be requested. If it may be requested now, that time is
+     * now or earlier.
      *
-     * @param sinceNanos since when it is missing, or when it was asked for last
-     * @param wasAsked whether it was asked for
+     * @param sinceNanos since when the instance is missing, or when it was last requested
+     * @param wasAsked whether the instance was already requested
      */
     long untilNanos(Links links, long sinceNanos, boolean wasAsked, long nowNanos) {
         long head = window.next();
@@ -52,9 +53,10 @@ final class ComingBatches {
             return sinceNanos;
         }
         LinkState link = links.to(layout.acceptor(from));
-        // The usual source sends all batches in order: once a later one is here, what comes is not the missing one.
+        // The usual source sends all batches in order. So once a later batch has arrived, the missing one is not on its
+        // way.
         boolean expected = !window.hasBatch(head) && (from != acceptors.source() || window.batchMax() < head);
-        // An answer is bounded, and comes in one go: once it has begun and the link is idle, it is over.
+        // An answer is bounded and is sent in one burst. So if it has begun and the link is now idle, it is over.
         boolean answered = wasAsked && head > headWhenAsked && !link.isReceiving(nowNanos);
         if (!expected || answered) {
             return sinceNanos + link.timeoutNanos();
@@ -65,7 +67,7 @@ final class ComingBatches {
         long bytesNanos = window.decidedBytes(head) * LAG_NANOS_PER_BYTE;
         long waitNanos = LAG_NANOS + 2 * link.timeoutNanos();
         long untilNanos = Math.max(sinceNanos + bytesNanos, seenNanos) + waitNanos;
-        // In steps, so that an acceptor which falls silent meanwhile is not waited for.
+        // Wait in short steps, so that the wait ends if the acceptor falls silent meanwhile.
         return Math.min(untilNanos, nowNanos + waitNanos);
     }
 }

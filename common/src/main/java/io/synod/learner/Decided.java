@@ -3,8 +3,8 @@ package io.synod.learner;
 import io.synod.protocol.Bytes;
 
 /**
- * What was decided in an instance, as the learner inside a client shows it while {@link Learner#showDecided} has it do so: every instance, in
- * order. {@link LogState} makes of it what is delivered.
+ * The batch that was decided in an instance. While {@link Learner#showDecided} is on, the learner inside a client
+ * outputs one for every instance, in order. {@link LogState} turns decided batches into delivered values.
  *
  * @param instance the instance
  * @param batch what was decided

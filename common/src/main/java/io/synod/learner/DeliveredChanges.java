@@ -6,8 +6,9 @@ import io.synod.protocol.membership.Memberships;
 import java.util.ArrayDeque;
 
 /**
- * The changes of members that the delivered log names, for a node that may know fewer (rule M1). After a restart it may: its acceptor's
- * store can be behind that of its learner, and those of all others with it.
+ * Collects the changes of members in the delivered log, for a node that does not know them all (rule M1). That can
+ * happen after a restart, when the store of the node's acceptor, and the stores of all other acceptors too, are behind
+ * the learner's store.
  */
 final class DeliveredChanges {
 
@@ -25,8 +26,9 @@ final class DeliveredChanges {
     }
 
     /**
-     * Returns what a node goes by that knew these memberships, and forgets what they include by then. What was decided before the newest of them
-     * governs is void, or of a log that this one continues (rule M9).
+     * Applies the collected changes to the known memberships and returns the result. Changes that the result includes
+     * are forgotten. A change that was decided before the newest membership took effect is skipped: it is void, or
+     * belongs to a log that this log continues (rule M9).
      */
     Memberships addTo(Memberships known) {
         Memberships all = known;
@@ -43,8 +45,9 @@ final class DeliveredChanges {
     }
 
     /**
-     * Returns up to where others may be told that the log is decided: not beyond a change that this node does not go by yet, since they might
-     * never look for it (rule M3).
+     * Returns the instance up to which other nodes may be told that the log is decided. That instance lies before any
+     * change that this node has not adopted yet, because the other nodes might otherwise never look for that change
+     * (rule M3).
      */
     long tellable(long position) {
         Change next = changes.peekFirst();
@@ -52,8 +55,8 @@ final class DeliveredChanges {
     }
 
     /**
-     * Whether a snapshot may be taken after an instance. Until the newest change governs, it may be that nobody else remembers it: then it must
-     * be found again in the log after the snapshot.
+     * Whether a snapshot may be taken after an instance. None may be taken until the newest change takes effect. Until
+     * then no other node may remember the change, so a restart must find it in the log after the last snapshot.
      */
     boolean allowSnapshot(long instance) {
         return instance >= start;

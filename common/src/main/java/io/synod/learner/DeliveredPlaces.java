@@ -9,15 +9,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the values of the newest instances stand among the deliveries of their instance, for clients that cannot know it
- * ({@link io.synod.protocol.message.Locate}). The values themselves are not kept. Bounded in instances and in runs.
+ * Remembers the index of each value within its instance, for the newest instances. It serves clients that cannot work
+ * out the index themselves ({@link io.synod.protocol.message.Locate}). The values themselves are not kept. The numbers
+ * of instances and of runs are bounded.
  */
 final class DeliveredPlaces {
 
-    /** As an answer: the instance is not delivered yet. */
+    /** The result of a look-up whose instance is not delivered yet. */
     static final int NOT_YET = -2;
 
-    /** A power of two; some seconds of deliveries, and a client asks within a round trip. */
+    /**
+     * A power of two. It covers some seconds of deliveries, which is enough because a client asks within a round trip.
+     */
     private static final int INSTANCES = 4_096;
 
     private static final int RUNS_MAX = 1 << 16;
@@ -30,7 +33,7 @@ final class DeliveredPlaces {
     private long last;
     private int runs;
 
-    /** Begins after a position, and remembers nothing of what was delivered up to it. */
+    /** Forgets all places, and continues after the instance {@code position}. */
     void begin(long position) {
         ring.replaceAll(former -> List.of());
         runs = 0;

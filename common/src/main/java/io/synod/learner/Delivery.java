@@ -12,8 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers what is decided, in the order of instances: the values of each instance, what became of sessions, and from time to
- * time a snapshot. Knows where delivered values stand, and up to where the log is durable.
+ * Delivers decided batches in the order of their instances. It outputs the values of each instance, the events of
+ * sessions, and from time to time a snapshot. It also knows the positions of delivered values, and how far the log is
+ * durable.
  */
 final class Delivery {
 
@@ -24,7 +25,7 @@ final class Delivery {
     private LogState state;
     private final DurableProgress durable;
     private final DeliveredPlaces places = new DeliveredPlaces();
-    /** Writes the snapshot of the state as it is, if one is under way. */
+    /** The writer of the snapshot in progress; null if there is none. */
     private @Nullable SnapshotWriter snapshot;
     private long nextSliceNanos = Long.MAX_VALUE;
 
@@ -33,8 +34,8 @@ final class Delivery {
     private boolean showsDecided;
 
     /**
-     * @param recovered what its store remembers
-     * @param reports gets what is delivered, as does {@code trim}
+     * @param recovered what the learner's store remembers
+     * @param reports is told of each delivered instance, as is {@code trim}
      */
     Delivery(LearnerSettings settings, LearnerRecovery recovered, Reports reports, TrimRequester trim,
             LearnerRules rules) {
@@ -61,7 +62,7 @@ final class Delivery {
         return durable;
     }
 
-    /** Says whether every instance is shown as {@link Decided} too. */
+    /** Sets whether every instance is also output as {@link Decided}. */
     void showDecided(boolean shown) {
         showsDecided = shown;
     }
@@ -70,12 +71,15 @@ final class Delivery {
         return showsDecided;
     }
 
-    /** Says whether the batches that are delivered from now on are only envelopes, as they may be inside a client. */
+    /** Sets whether the batches from now on are only envelopes, as they may be inside a client. */
     void useEnvelopes(boolean envelopes) {
         state.sessions().useEnvelopes(envelopes);
     }
 
-    /** Whether another instance may be delivered now: none is while a snapshot is written, of which it would change the state. */
+    /**
+     * Whether another instance may be delivered now. Delivery waits while a snapshot is written, because it would
+     * change the state that is being written.
+     */
     boolean hasRoom() {
         return snapshot == null && durable.hasRoom();
     }
@@ -94,7 +98,10 @@ final class Delivery {
         }
     }
 
-    /** When the next round is due for a snapshot that is under way: at once. */
+    /**
+     * Returns a deadline that is due at once while a snapshot is in progress, so that the next slice is written without
+     * a pause.
+     */
     long nextDeadlineNanos() {
         return nextSliceNanos;
     }
@@ -130,12 +137,12 @@ final class Delivery {
         trim.delivered(instance, batch.length(), nowNanos);
     }
 
-    /** Reads a peer's snapshot; any thread may do so. */
+    /** Decodes a peer's snapshot. Any thread may call this. */
     LogState read(LearnerSnapshot taken) {
         return LogState.of(taken, rules);
     }
 
-    /** Continues from a peer's snapshot, which lies after all that was delivered. */
+    /** Continues from a peer's snapshot, which is ahead of everything delivered here. */
     void restore(LearnerSnapshot taken, LogState read, Effects effects) {
         state = read;
         durable.skipTo(taken.instance());
@@ -165,16 +172,16 @@ final class Delivery {
                 known == null ? Digest.NONE : known.value);
     }
 
-    /** Returns where a value stands; null while its instance is not delivered. */
+    /** Returns the position of a value; null while its instance is not delivered. */
     @Nullable
     Located locate(Locate locate) {
         return places.answer(locate);
     }
 
     /**
-     * Returns what happened since the start.
+     * Returns the counters since the start.
      *
-     * @param requests how many requests to send again were sent
+     * @param requests how many resend requests were sent
      * @param readQuestions how many read questions were asked
      * @param droppedVotes how many votes were not taken
      */

@@ -4,8 +4,9 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Up to where the log is durable at this learner, as its store has said; a learner in memory counts what it delivered. Bounds
- * what is delivered and not durable yet (rule L2), and says when the next snapshot is due.
+ * Tracks how far this learner's log is durable, as its store reports. A learner without a store counts what it
+ * delivered as durable. This class also bounds how much may be delivered and not yet durable (rule L2), and decides
+ * when the next snapshot is due.
  */
 final class DurableProgress {
 
@@ -29,10 +30,10 @@ final class DurableProgress {
     }
 
     /**
-     * Everything up to a position is durable: the learner begins after it.
+     * Begins after a position up to which the log is durable.
      *
-     * @param instances how many of them come after the newest snapshot
-     * @param bytes how many bytes those have
+     * @param instances how many of the durable instances come after the newest snapshot
+     * @param bytes how many bytes those instances have
      */
     void begin(long position, long instances, long bytes) {
         skipTo(position);
@@ -41,7 +42,7 @@ final class DurableProgress {
         bytesSinceSnapshot = bytes;
     }
 
-    /** The learner continues after a position; {@link #stored} will say whether what lies before it is durable. */
+    /** Skips to a position. The log up to there counts as durable only once {@link #stored} reports it. */
     void skipTo(long position) {
         delivered = position;
         firstUnstored = position + 1;
@@ -81,7 +82,7 @@ final class DurableProgress {
         stored = Math.max(stored, Math.min(through, delivered));
     }
 
-    /** The store has no room for now, or has room again. */
+    /** Pauses delivery while the store has no room, or resumes it. */
     void pause(boolean pauses) {
         paused = pauses;
     }
@@ -96,7 +97,10 @@ final class DurableProgress {
                 && unstored.size() < settings.unstoredInstancesMax();
     }
 
-    /** Some of what was stored cannot be read any more: nothing from there on counts as durable, whatever is stored. */
+    /**
+     * Records that part of the store is unreadable. Nothing from the damage on counts as durable, whatever is stored
+     * later.
+     */
     void lost(StoreDamage lost) {
         damage = lost;
     }
@@ -106,7 +110,7 @@ final class DurableProgress {
         return damage;
     }
 
-    /** Up to which instance all is durable here, so that acceptors may trim it (rule S9). */
+    /** Returns the instance up to which the log is durable here, so that acceptors may trim it (rule S9). */
     long through() {
         long durable = rules.durable(delivered, settings.durable() ? stored : delivered);
         return damage == null ? durable : rules.durableBefore(damage, durable);

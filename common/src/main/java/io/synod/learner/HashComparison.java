@@ -8,9 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares rolling hashes with those that other learners report (rule S13). One that differs from a majority of the configured
- * learners is wrong. When no majority agrees, because learners are few or silent, all that differ stop: at once if every
- * learner has reported its hash, otherwise after a time in which the others could have.
+ * Compares this learner's rolling hashes with those that other learners report (rule S13). A learner that differs from
+ * a majority of the configured learners is wrong, and stops. If no majority agrees, because there are few learners or
+ * some are silent, all learners that differ stop. They stop at once if every learner has reported its hash, and
+ * otherwise after the missing learners have had time to report.
  */
 final class HashComparison {
 
@@ -114,7 +115,7 @@ final class HashComparison {
                 + " here and at " + (same - 1) + " of the " + (known - 1) + " other learners that reported theirs";
     }
 
-    /** When a difference without a majority is settled. */
+    /** When this learner must stop if a difference still has no majority. */
     long nextDeadlineNanos() {
         return suspectSinceNanos == NEVER ? NEVER : suspectSinceNanos + settleNanos;
     }

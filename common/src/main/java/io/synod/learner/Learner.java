@@ -30,19 +30,22 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The learner: finds out what is decided (Paxos Made Simple, 2.3) and delivers it in the order of instances, each value
- * of a session once (rules S6 to S8). Its parts: {@link AcceptorTracker} registers at acceptors, {@link VoteWindow} counts their
- * votes, {@link Repair} asks for what is missing, {@link PeerCatchUp} takes from other learners what acceptors have
- * trimmed, {@link Delivery} turns batches into deliveries ({@link LogState}), {@link Reports} reports what is durable and
- * compares hashes, {@link TrimRequester} asks acceptors to trim, {@link ReadQuestions} how far a read must wait.
+ * The learner finds out what is decided (Paxos Made Simple, 2.3), and delivers it in the order of instances. It
+ * delivers each value of a session once (rules S6 to S8).
  *
- * <p>A configured learner begins after what its store remembers, at instance 1 if that is nothing. It reports no more as held than its
- * service has made durable. The learner inside a client begins at the present, delivers only the values of the sessions that it is
- * told to expect, and neither reports nor compares.
+ * <p>{@link AcceptorTracker} registers at the acceptors, {@link VoteWindow} counts their votes, and {@link Repair} asks
+ * for missing votes and batches. {@link PeerCatchUp} takes trimmed instances from other learners. {@link Delivery}
+ * turns batches into delivered values ({@link LogState}). {@link Reports} reports how far the log is durable, and
+ * compares hashes. {@link TrimRequester} asks acceptors to trim. {@link ReadQuestions} finds out which instance a read
+ * must wait for.
+ *
+ * <p>A configured learner begins after the last instance in its store, or at instance 1 if the store is empty. It
+ * reports as held only what its service has made durable. The learner inside a client begins at the present, and
+ * delivers only the values of the sessions that it is told to expect. It sends no reports and compares no hashes.
  */
 public final class Learner implements Role {
 
-    /** Why it delivers nothing for now, in words: see {@link #diskNearlyFull}. */
+    /** The text that explains why delivery is paused; see {@link #diskNearlyFull}. */
     public static final String DISK_NEARLY_FULL =
             "the disk of its store is nearly full: it delivers nothing more until there is room";
 
@@ -61,22 +64,23 @@ public final class Learner implements Role {
     private final RandomGenerator random;
     private final LearnerRules rules;
     private @Nullable Memberships memberships;
-    /** The members that decide the next instance: votes are counted, and acceptors asked, among them alone. */
+    /** The membership that decides the next instance. Only its acceptors are asked, and only their votes count. */
     private @Nullable Membership members;
     private ClusterLayout layout;
     private Links links = Links.NONE;
     private long formerRequests;
     private boolean isTracking;
     private boolean started;
-    /** Why it stopped, once it has: for good, and for the first reason. */
+    /** Why the learner stopped; null while it runs. A stop is final, and only the first reason is kept. */
     private @Nullable LearnerStopped stopped;
-    /** In words, that it is no member; null while it is one. */
+    /** A text that says that the learner is not a member; null while it is one. */
     private @Nullable String noMember;
 
     private long droppedVotes;
 
     /**
-     * @param recovered what its store remembers; nothing, of an unknown storage id, inside a client, which reports nothing
+     * @param recovered what the learner's store remembers. Inside a client it is empty and has an unknown storage id,
+     *     because that learner sends no reports
      * @param random for the choice of the first value source
      * @throws IllegalArgumentException if what the store remembers cannot be understood
      */
@@ -136,7 +140,11 @@ public final class Learner implements Role {
         }
     }
 
-    /** One that is no member goes on as far as acceptors let it, and serves peers, but nobody may take its log for the whole (rule M24). */
+    /**
+     * Announces when this learner stops or starts being a member. A learner that is not a member delivers as long as
+     * acceptors serve it, and still serves its peers. But readers must not take its log for the complete log
+     * (rule M24).
+     */
     private void noteWhetherMember(Memberships known, Effects effects) {
         String why = known.leaveOut(settings.layout().learner(settings.id()))
                 ? "learner " + settings.id() + " is not in membership " + known.number() + " of log " + known.logId()
@@ -158,7 +166,7 @@ public final class Learner implements Role {
         return delivery.state().changes().tellable(position);
     }
 
-    /** Takes note of members that the log names, as far as it was delivered (rule M1). */
+    /** Adopts the memberships that the delivered log contains (rule M1). */
     private void adoptDeliveredMembers(Effects effects) {
         Memberships before = memberships;
         if (stopped == null && before != null && before.number() > 0 && before.logId().equals(logId())) {
@@ -170,7 +178,10 @@ public final class Learner implements Role {
         }
     }
 
-    /** Turns to the members that decide the next instance, once all before it is delivered. One that has not begun turns to the newest. */
+    /**
+     * Switches to the membership that decides the next instance, once all earlier instances are delivered. A learner
+     * that has not begun yet uses the newest membership.
+     */
     private void followMembers(long nowNanos, Effects effects) {
         Memberships all = memberships;
         if (all == null) {
@@ -217,7 +228,7 @@ public final class Learner implements Role {
         effects.output(new LearnerStarted(acceptors.logId(), first));
     }
 
-    /** Whether it takes part: it knows where it begins, and has not stopped. */
+    /** Whether the learner has found its first instance and has not stopped. */
     private boolean isRunning() {
         return started && !isStopped();
     }
@@ -241,7 +252,10 @@ public final class Learner implements Role {
         return window.next() - 1;
     }
 
-    /** Whether acceptors have shown what was decided in an instance that is not delivered yet: what a peer gives is compared with it. */
+    /**
+     * Whether the acceptors' votes show the decision of an undelivered instance. If so, a batch that a peer supplies
+     * for that instance is checked against the decision.
+     */
     public boolean knowsDecision(long instance) {
         return window.isDecided(instance);
     }
@@ -252,8 +266,8 @@ public final class Learner implements Role {
     }
 
     /**
-     * Inside a client: the session that an opening with this nonce opens, or is answered by, is this client's own. To be
-     * called after the learner started and before the opening is sent; {@link SessionOpened} then names the session.
+     * Inside a client: marks the session that an opening with this nonce yields as the client's own. Call this after
+     * the learner has started and before the opening is sent. {@link SessionOpened} then names the session.
      */
     public void expectNonce(long nonceHigh, long nonceLow) {
         delivery.state().sessions().expectNonce(nonceHigh, nonceLow);
@@ -272,26 +286,29 @@ public final class Learner implements Role {
         }
     }
 
-    /** Inside a client that is not followed nobody looks at values, so the envelopes of batches will do. */
+    /**
+     * Whether envelopes are enough instead of batches. They are enough inside a client whose application does not
+     * follow the log, because nothing there reads the values.
+     */
     private boolean takesEnvelopes() {
         return settings.ownSessions() && !delivery.showsDecided() && links.areUsed();
     }
 
-    /** The service has made all that was delivered up to an instance durable. */
+    /** Records that the service has made the delivered log durable up to an instance. */
     public void stored(long through) {
         delivery.durable().stored(through);
     }
 
-    /** The disk of the store is nearly full, or is no longer: until there is room nothing more is delivered. */
+    /** Records whether the store's disk is nearly full. Nothing is delivered until there is room again. */
     public void diskNearlyFull(boolean nearlyFull) {
         delivery.durable().pause(nearlyFull);
     }
 
     /**
-     * Some of what was stored cannot be read any more. The learner continues, and from now on holds only what lies before the damage:
-     * it reports so under a storage id of a higher generation, which voids what it reported before.
+     * Records that part of the store is unreadable. The learner continues, but from now on holds only the instances
+     * before the damage. It reports that under a storage id of a higher generation, which voids its earlier reports.
      *
-     * @param drawn drawn at random, for that storage id
+     * @param drawn a random number for the new storage id
      */
     public void storeDamaged(StoreDamage damage, long drawn) {
         long before = delivery.durable().through();
@@ -307,8 +324,8 @@ public final class Learner implements Role {
     }
 
     /**
-     * Reads a snapshot that a peer made, for {@link #restore}. Any thread may do so: one of two million keys takes longer than a leader may
-     * be silent.
+     * Decodes a peer's snapshot for {@link #restore}. Any thread may call this, so that the loop need not: decoding a
+     * snapshot with two million keys takes longer than the leader timeout.
      *
      * @throws IllegalArgumentException if it is damaged or of another format
      */
@@ -317,10 +334,11 @@ public final class Learner implements Role {
     }
 
     /**
-     * Takes over a snapshot that a peer made, if it is of this log and further on than this learner, and if acceptors have
-     * trimmed what this learner needs next: otherwise it would lose its own log for nothing.
+     * Continues from a peer's snapshot. The snapshot is used only if it belongs to this log, is ahead of this learner,
+     * and the acceptors have trimmed the instance that this learner needs next. Otherwise the learner would give up its
+     * own log for nothing.
      *
-     * @param state what {@link #read} made of it, of which this learner is the owner from now on
+     * @param state the result of {@link #read} for this snapshot; the learner takes ownership of it
      * @return how far this learner is now
      */
     public CatchUpProgress restore(LearnerSnapshot snapshot, LogState state, Effects effects) {
@@ -328,9 +346,9 @@ public final class Learner implements Role {
     }
 
     /**
-     * Takes over what a peer delivered in some instances, one after the other, as far as it follows and there is room.
+     * Delivers consecutive batches that a peer supplied, as far as they continue this learner's log and there is room.
      *
-     * @param first the first of them
+     * @param first the instance of the first batch
      * @return how far this learner is now
      */
     public CatchUpProgress learn(LogId logId, long first, List<Bytes> batches, long nowNanos, Effects effects) {
@@ -358,7 +376,7 @@ public final class Learner implements Role {
      * Asks acceptors to trim now. A {@link TrimOutcome} follows, at the latest after a second and a half.
      *
      * @param request a number of the caller's choice that the outcome repeats
-     * @param instance the highest instance that is to go, 1 or more
+     * @param instance the highest instance to trim, 1 or more
      * @param excluded the ids of learners that acceptors are not to wait for until these report again; acceptors exclude only
      *     those that have been silent for long enough
      */
@@ -368,16 +386,16 @@ public final class Learner implements Role {
     }
 
     /**
-     * Asks for a read that must see all that was delivered anywhere before now. {@link ReadPoint} follows when this learner has delivered
-     * that much; never, if it stops before or too few acceptors answer.
+     * Starts a read that must see everything delivered anywhere before now. A {@link ReadPoint} follows when this
+     * learner has delivered that much. None follows if the learner stops first, or too few acceptors answer.
      *
-     * @return the number that {@link ReadPoint} serves the read by
+     * @return the question number that the {@link ReadPoint} for this read will carry
      */
     public long askReadPoint() {
         return readQuestions.ask();
     }
 
-    /** Returns what reads wait for that were asked for and not served yet. */
+    /** Returns what the pending reads are waiting for. */
     public ReadWait readWait() {
         return readQuestions.waitAt(delivered());
     }
@@ -458,7 +476,7 @@ public final class Learner implements Role {
         }
     }
 
-    /** Returns whether an acceptor of this cluster sent something, and takes note that it did. */
+    /** Returns whether the sender is an acceptor of the present members, and if so records that it was heard. */
     private boolean isFromAcceptor(Sender from, long nowNanos) {
         if (!layout.acceptorIds().contains(from.id()) || !from.node().type().hosts(RoleType.ACCEPTOR)) {
             return false;
@@ -475,7 +493,7 @@ public final class Learner implements Role {
             return;
         }
         acceptors.onVote(acceptor, nowNanos);
-        // Envelopes that were asked for before the client was followed still count as a vote.
+        // Envelopes may still arrive after the application began to follow the log. They then count only as a vote.
         Bytes batch = accepted.envelopes() && !takesEnvelopes() ? null : accepted.value();
         switch (window.offer(acceptor, accepted.ballot(), accepted.instance(), accepted.checksum(), batch,
                 accepted.envelopes())) {
@@ -524,7 +542,7 @@ public final class Learner implements Role {
         }
     }
 
-    /** Delivers what is there, and asks for what is missing; stops where it must not continue. */
+    /** Delivers the ready instances and asks for the missing ones. Stops the learner if it must not continue. */
     private void advance(long nowNanos, Effects effects) {
         if (!started && acceptors.knowsPresent()) {
             leaveOtherLog(effects);
@@ -581,14 +599,17 @@ public final class Learner implements Role {
         }
     }
 
-    /** Members of another log say nothing of this one's: the node must be told anew. */
+    /** Resets memberships that belong to another log, so that the node is told the memberships of its new log. */
     private void leaveOtherLog(Effects effects) {
         if (memberships != null && !memberships.logId().equals(logId())) {
             effects.adopt(memberships.ofOtherLog(logId()));
         }
     }
 
-    /** Stops, unless it has before. If what was delivered may be wrong, it takes back what it reported of it. */
+    /**
+     * Stops the learner, unless it has stopped already. If the delivered log may be wrong, the learner also retracts
+     * its reports.
+     */
     private void stop(LearnerStopped.Reason reason, String detail, Effects effects) {
         if (stopped == null) {
             stopped = new LearnerStopped(reason, delivered(), detail);
@@ -659,7 +680,7 @@ public final class Learner implements Role {
         return repair.known() >= window.next() ? LearnerView.State.BEHIND : LearnerView.State.CURRENT;
     }
 
-    /** Why it stopped, or waits; null if it does neither. */
+    /** Returns why the learner has stopped or is waiting; null if it is doing neither. */
     private @Nullable String detail() {
         if (stopped != null) {
             return stopped.detail();

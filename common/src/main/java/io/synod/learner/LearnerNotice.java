@@ -3,11 +3,11 @@ package io.synod.learner;
 import io.synod.protocol.LogId;
 import org.jspecify.annotations.Nullable;
 
-/** A change of a learner's state that is worth a line in the log of the service. */
+/** A change of a learner's state that the service should log. */
 public sealed interface LearnerNotice extends LearnerOutput {
 
     /**
-     * The learner is registered at an acceptor, for the first time since one of them started.
+     * The learner has registered at an acceptor for the first time since either of them started.
      *
      * @param acceptor the acceptor's id
      * @param logId the log it belongs to, or {@link LogId#UNKNOWN} while it is not formed
@@ -42,23 +42,25 @@ public sealed interface LearnerNotice extends LearnerOutput {
     record ReproposeAsked(long first, long last) implements LearnerNotice {}
 
     /**
-     * Idempotency keys were forgotten before their time, because the table of them is full: a retry with one of them would
-     * be delivered again. Given for the first, and then each time that as many were forgotten as the table has room for.
+     * Idempotency keys were forgotten before their time, because the key table is full: a retry with one of them would
+     * be delivered again. This notice is given for the first such key, and then after every {@code keysMax} further
+     * keys.
      *
-     * @param count how many so far
-     * @param keysMax how many the table has room for
+     * @param count how many keys were forgotten early so far
+     * @param keysMax how many keys the table has room for
      */
     record KeysForgotten(long count, int keysMax) implements LearnerNotice {}
 
     /**
-     * What the learner needs next is trimmed at so many acceptors that no quorum can show it: another learner must give it.
+     * So many acceptors have trimmed the next instance that no quorum can show it. The learner must get it from another
+     * learner.
      *
      * @param next the instance that it needs next
      */
     record PeerNeeded(long next) implements LearnerNotice {}
 
     /**
-     * The learner has what a peer had to give it, and continues with the acceptors.
+     * The learner has caught up from a peer, and continues with the acceptors.
      *
      * @param next the instance that it needs next
      */
@@ -67,7 +69,7 @@ public sealed interface LearnerNotice extends LearnerOutput {
     /**
      * The learner has found that it is no member of the cluster, or that it is one again.
      *
-     * @param whyNoMember in words, that it is none; null if it is one
+     * @param whyNoMember a text that says why the learner is not a member; null if it is one
      */
     record MembershipChanged(@Nullable String whyNoMember) implements LearnerNotice {}
 }

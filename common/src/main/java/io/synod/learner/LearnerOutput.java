@@ -2,7 +2,10 @@ package io.synod.learner;
 
 import io.synod.role.Output;
 
-/** What a learner hands to its service, or to the client that it is in, in the order in which it happened. */
+/**
+ * An event that a learner hands to its service, or to the client that contains it. Events are output in the order in
+ * which they happened.
+ */
 public sealed interface LearnerOutput extends Output
         permits Decided,
         Delivered,

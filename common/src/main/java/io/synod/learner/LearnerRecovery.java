@@ -9,18 +9,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a learner's store remembers at the start.
  *
- * @param storageId names this store, since it was created
- * @param logId the log, or {@link LogId#UNKNOWN} while nothing of one is stored
+ * @param storageId the id that the store was given when it was created
+ * @param logId the log, or {@link LogId#UNKNOWN} while the store has nothing of any log
  * @param snapshot the newest snapshot; null if there is none yet, and then {@code since} begins at instance 1
- * @param since what was decided in the instances after the snapshot, one after the other; read once
- * @param damage what an earlier run could not read of it; null if nothing
+ * @param since the decided batches of the instances after the snapshot, in order; iterated only once
+ * @param damage the part of the store that an earlier run could not read; null if there is none
  * @param suspectLog why an earlier run found that its log may be wrong; null if none did
  */
 public record LearnerRecovery(
         StorageId storageId, LogId logId, @Nullable LearnerSnapshot snapshot, Iterable<Bytes> since,
         @Nullable StoreDamage damage, @Nullable SuspectLog suspectLog) {
 
-    /** What a store remembers in which nothing is wrong. */
+    /** Creates the recovered state of a store that is neither damaged nor suspect. */
     public LearnerRecovery(
             StorageId storageId, LogId logId, @Nullable LearnerSnapshot snapshot, Iterable<Bytes> since) {
         this(storageId, logId, snapshot, since, null, null);

@@ -1,8 +1,9 @@
 package io.synod.learner;
 
 /**
- * The learner took over a snapshot from a peer, and continues after it: it has only the state of what was delivered before.
- * The log that the service kept ends before the snapshot, so the snapshot replaces it.
+ * The learner has taken over a peer's snapshot, and continues after it. Of the instances up to the snapshot it has only
+ * the resulting state, not the values. The service's stored log ends before the snapshot, so the snapshot replaces that
+ * log.
  *
  * @param snapshot what it took over
  */

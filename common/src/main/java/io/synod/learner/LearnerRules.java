@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The decisions that the safety of a learner rests on, one method each, so that a test can break each on purpose. */
 class LearnerRules {
 
-    /** Returns whether a vote is one for what was accepted at a ballot: only if it is of the same ballot (rule S6). */
+    /** Returns whether a vote counts towards a quorum at a ballot: only if it has that same ballot (rule S6). */
     boolean isVoteAt(Ballot vote, Ballot ballot) {
         return vote.equals(ballot);
     }
@@ -28,8 +28,8 @@ class LearnerRules {
     }
 
     /**
-     * Returns whether a batch accepted at one ballot is the batch decided at another: at or above a decision there is no
-     * other (Paxos Made Simple, 2.2, P2b).
+     * Returns whether a batch accepted at one ballot must be the batch decided at another. It must be if its ballot is
+     * at or above the deciding ballot, because those ballots propose no other batch (Paxos Made Simple, 2.2, P2b).
      */
     boolean isDecidedBatch(Ballot accepted, Ballot decided) {
         return !accepted.isBelow(decided);
@@ -45,12 +45,15 @@ class LearnerRules {
         return next;
     }
 
-    /** Returns whether a block waits for values before it (rule S8). */
+    /** Returns whether a block must wait for values with lower numbers (rule S8). */
     boolean waits(long firstNumber, long next) {
         return firstNumber > next;
     }
 
-    /** Returns whether a value is delivered though its idempotency key stands for one that was: never (rule S8). */
+    /**
+     * Returns whether a value is delivered although another was already delivered under its idempotency key: never
+     * (rule S8).
+     */
     boolean deliversKeyAgain() {
         return false;
     }
@@ -60,7 +63,10 @@ class LearnerRules {
         return genesis;
     }
 
-    /** Returns the sessions that a learner begins with, given those of a snapshot: without them it would repeat (rule S8). */
+    /**
+     * Returns the sessions that a learner begins with, given those of a snapshot. Without them it would deliver
+     * duplicates (rule S8).
+     */
     List<Session> restoredSessions(List<Session> sessions) {
         return sessions;
     }
@@ -70,34 +76,37 @@ class LearnerRules {
         return keys;
     }
 
-    /** Returns up to where a learner reports that it holds the log: what its store made durable, since acceptors trim it (rule S9). */
+    /**
+     * Returns the instance up to which a learner reports that it holds the log. Only what the store has made durable
+     * counts, because acceptors trim on the strength of this report (rule S9).
+     */
     long durable(long delivered, long stored) {
         return stored;
     }
 
-    /** Returns up to where the log is still durable, given what of it turned out to be damaged (rule S9). */
+    /** Returns the instance up to which the log is still durable after part of it was found damaged (rule S9). */
     long durableBefore(StoreDamage damage, long durable) {
         return Math.min(durable, damage.first() - 1);
     }
 
-    /** Returns how many acceptors must answer a read question: so many that one is of every phase-2 quorum (rule M11). */
+    /** Returns how many acceptors must answer a read question: enough to intersect every phase-2 quorum (rule M11). */
     int answersNeeded(Quorums quorums) {
         return quorums.acceptors() - quorums.phase2() + 1;
     }
 
     /**
-     * Returns the instance that must be delivered before a read is served: the highest of the lowest answers that are
-     * enough (rule M11).
+     * Returns the instance that must be delivered before a read is served. It is the highest of the {@code needed}
+     * lowest answers (rule M11).
      *
-     * @param answers one of each acceptor that has answered, rising; at least {@code needed}
+     * @param answers one answer from each acceptor that has answered, in rising order; at least {@code needed}
      */
     long readsThrough(long[] answers, int needed) {
         return answers[needed - 1];
     }
 
     /**
-     * Returns the question that serves a read which comes now: the next one, since answers to the one under way may be older than the
-     * read (rule M12).
+     * Returns the question that serves a read which begins now. That is the next question, because the answers to the
+     * question in progress may be older than the read (rule M12).
      *
      * @param newest the newest question that was sent
      */
@@ -110,7 +119,7 @@ class LearnerRules {
         return members.names(acceptor, store);
     }
 
-    /** Returns whether a read asks again because other members were decided meanwhile (rule M11). */
+    /** Returns whether a read question must be asked again because the members have changed meanwhile (rule M11). */
     boolean asksAgain(int askedNumber, int newestNumber) {
         return askedNumber != newestNumber;
     }
@@ -121,12 +130,15 @@ class LearnerRules {
         return memberships.at(instance);
     }
 
-    /** Returns whether more than learners may buffer waits for values before it (rule L2). */
+    /** Returns whether the values that wait for lower numbers take more room than learners may buffer (rule L2). */
     boolean exceedsBuffered(long cost) {
         return cost > SessionLimits.BUFFERED_TOTAL_BYTES_MAX;
     }
 
-    /** Returns the floor after a stream was forgotten that ended at a place: that place, since the stream has a value there (rule T5). */
+    /**
+     * Returns the floor after the table has dropped a stream that ended at {@code dropped}. The floor rises to that
+     * place, because a forgotten stream now has a value there (rule T5).
+     */
     Place floorAfter(Place floor, Place dropped) {
         return dropped;
     }
@@ -146,18 +158,22 @@ class LearnerRules {
         return false;
     }
 
-    /** Returns whether an append's key is looked at before its conditions: always, or a repeat would fail on its own values (rule T4). */
+    /**
+     * Returns whether an append's key is looked at before its conditions: always, because otherwise a repeated append
+     * would conflict with its own values (rule T4).
+     */
     boolean looksAtKeyFirst() {
         return true;
     }
 
-    /** Returns whether an append moves its consumers: only if it holds (rule T3). */
+    /** Returns whether an append moves its consumers: only if its conditions hold (rule T3). */
     boolean moves(boolean holds) {
         return holds;
     }
 
     /**
-     * Returns how many values of an append that holds are delivered: all, since it has one number in its session (rule T2).
+     * Returns how many values of a successful append are delivered. All are, whatever the window, because the whole
+     * append takes only one number in its session (rule T2).
      *
      * @param window how many numbers its session may have outstanding
      */

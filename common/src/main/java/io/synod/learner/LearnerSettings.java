@@ -13,23 +13,25 @@ import java.util.List;
  * The settings of a learner.
  *
  * @param id the learner's configured id; 0 for the learner inside a client
- * @param ownSessions whether it is inside a client: it starts at the present and follows only the sessions that it is told to
+ * @param ownSessions whether the learner is inside a client, where it starts at the present and follows only the
+ *     sessions that it is told to expect
  * @param layout the cluster
  * @param quorums the quorums of the cluster
- * @param sessionFloor the smallest session limits a cluster may be formed with: the ones that a learner with {@code ownSessions}
- *     goes by; otherwise not used
- * @param leaseNanos how long an acceptor remembers that a learner registered; it registers again after a third of this
- * @param sourceSilentNanos after how long without a message, or without a vote while others vote, another acceptor is asked for
- *     batches
+ * @param sessionFloor the smallest session limits that a cluster may be formed with; only a learner with
+ *     {@code ownSessions} uses them
+ * @param leaseNanos how long an acceptor remembers a registration; the learner registers again after a third of this
+ *     time
+ * @param sourceSilentNanos how long the source may send no message, or no vote while other acceptors vote, before
+ *     another acceptor is asked for batches
  * @param windowInstances how many undelivered instances are kept, a power of two
- * @param windowBytesMax how many bytes of undelivered batches are kept, beside the one delivered next
+ * @param windowBytesMax how many bytes of undelivered batches are kept, in addition to the batch that is delivered next
  * @param resendInstancesMax how many instances are asked for at once
- * @param repairNanosMin how long a gap may at least close by itself before it is asked for
+ * @param repairNanosMin the shortest time that a gap is given to close by itself before the learner asks for it
  * @param repairNanosMax the longest wait between two requests for the same gap
- * @param reportNanos how often it reports up to where the log is durable, while that changes
+ * @param reportNanos how often the learner reports how far its log is durable, while that position changes
  * @param trim when, and whether, this learner asks acceptors to trim
- * @param catchUp whether it takes from another learner what acceptors have trimmed; otherwise it stops
- * @param storing what it hands over to be stored, and what counts as durable
+ * @param catchUp whether the learner takes trimmed instances from another learner; if not, it stops when it needs one
+ * @param storing how the delivered log is stored, and what counts as durable
  */
 public record LearnerSettings(
         int id,
@@ -55,16 +57,18 @@ public record LearnerSettings(
      * @param allowed whether this learner may ask at all
      * @param everyInstances after how many delivered instances it asks by itself
      * @param everyBytes after how many delivered bytes it asks by itself, if that comes first
-     * @param slackInstances how many of the newest instances it leaves, so that clients' learners are not cut off
+     * @param slackInstances how many of the newest instances it leaves untrimmed, so that clients' learners are not cut
+     *     off
      * @param goneNanos how long another learner must have been silent to be excluded
-     * @param othersFirstNanos how long it leaves it to others to ask for a trim that is due, 0 where no other does
-     * @param takeOverNanos how long after other members took over it asks to trim what was decided before: clients' learners that are a
-     *     little behind must not be cut off
+     * @param othersFirstNanos how long it waits for another learner to ask for a trim that is due; 0 if no other
+     *     learner asks first
+     * @param takeOverNanos how long after new members take over it asks to trim what the former members decided. The
+     *     delay keeps clients' learners that are a little behind from being cut off
      */
     public record Trim(boolean allowed, long everyInstances, long everyBytes, long slackInstances, long goneNanos,
             long othersFirstNanos, long takeOverNanos) {
 
-        /** After three seconds. */
+        /** The default of {@code takeOverNanos}: three seconds. */
         public static final long TAKE_OVER_NANOS = 3_000 * MILLIS;
         public static final Trim NEVER = new Trim(false, 100_000, 32L << 20, 8_192, 600_000 * MILLIS, 0);
 
@@ -91,9 +95,9 @@ public record LearnerSettings(
     }
 
     /**
-     * How what is delivered is stored.
+     * How the delivered log is stored.
      *
-     * @param durable whether the service stores it; if not, what is delivered counts as durable
+     * @param durable whether the service stores the log; if not, every delivered instance counts as durable
      * @param snapshotInstances after how many delivered instances there is a snapshot
      * @param snapshotBytes after how many delivered bytes there is a snapshot, if that comes first
      * @param snapshotSliceBytes how many bytes of a snapshot are written in a round; delivery waits until it is complete
@@ -187,7 +191,7 @@ public record LearnerSettings(
                 Storing.MEMORY);
     }
 
-    /** Returns the same for other members of the cluster; this learner may be none. */
+    /** Returns a copy with other members, which need not include this learner. */
     LearnerSettings withMembers(ClusterLayout members, Quorums newQuorums) {
         return new LearnerSettings(id, ownSessions, members, newQuorums, sessionFloor, leaseNanos, sourceSilentNanos,
                 windowInstances, windowBytesMax, resendInstancesMax, repairNanosMin, repairNanosMax, reportNanos, trim,
@@ -204,8 +208,8 @@ public record LearnerSettings(
     }
 
     /**
-     * The times of the cluster, as {@code paxos.timing} says them: the lease, and an acceptor counts as silent
-     * after four missing beacons.
+     * Returns a copy with the cluster's timing from {@code paxos.timing}. It sets the lease, and makes an acceptor
+     * count as silent after four missing beacons.
      */
     public LearnerSettings withTiming(long heartbeatNanos, long newLeaseNanos) {
         return withLeaseNanos(newLeaseNanos).withSourceSilentNanos(SILENT_HEARTBEATS * heartbeatNanos);

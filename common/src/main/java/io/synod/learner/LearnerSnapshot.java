@@ -6,12 +6,16 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The state that the decided log leads to up to an instance ({@link LogState}): with the log after it a learner continues as if it
- * had seen all. It is handed to the service from time to time, to be stored, and to peers. Immutable.
+ * The serialized {@link LogState} after an instance. With a snapshot and the log after it, a learner continues as if it
+ * had seen the whole log. Snapshots are handed to the service from time to time to be stored, and are given to peers.
+ * Immutable.
  */
 public final class LearnerSnapshot implements LearnerOutput {
 
-    /** No larger one is made: until clients have less on its way, a start replays more of the log. */
+    /**
+     * The size of the largest snapshot. While the state is larger, because clients have many values outstanding, no
+     * snapshot is taken, and a restart replays more of the log.
+     */
     public static final int STATE_BYTES_MAX = 256 << 20;
 
     private final long instance;
@@ -28,7 +32,10 @@ public final class LearnerSnapshot implements LearnerOutput {
         this(instance, logId, List.of(state));
     }
 
-    /** @param parts the state in parts, since one large array may take the collector longer than a leader may be silent */
+    /**
+     * @param parts the state in parts, because one large array may pause the garbage collector for longer than the
+     *     leader timeout
+     */
     LearnerSnapshot(long instance, LogId logId, List<Bytes> parts) {
         this.instance = instance;
         this.logId = logId;
@@ -56,7 +63,7 @@ public final class LearnerSnapshot implements LearnerOutput {
         }
     }
 
-    /** Returns the state in one array: not for the loop's thread. */
+    /** Returns the state in one array. This may copy the whole state, so do not call it on the loop's thread. */
     public Bytes state() {
         if (parts.size() == 1) {
             return parts.getFirst();

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state what it does
  * @param detail why it stopped, or waits; or null
- * @param damage what of its store cannot be read any more; or null
+ * @param damage which part of its store is unreadable; or null
  * @param logId the log
  * @param storageId the learner's storage id
  * @param delivered the last instance delivered
- * @param values how many values the log delivered up to there, also before this learner started
- * @param held up to where the log is durable at it; in memory, delivered
+ * @param values how many values the log has delivered up to that instance, including those before this learner started
+ * @param held the instance up to which its log is durable; without a store, the last instance delivered
  * @param known the highest instance known to be decided
  * @param valueSource the id of the acceptor that is asked for batches
  * @param sessions how many sessions are open
@@ -47,13 +47,13 @@ public record LearnerView(
     public enum State {
         /** It does not know yet where to begin. */
         STARTING,
-        /** It has all that it knows to be decided. */
+        /** It has delivered every instance that it knows to be decided. */
         CURRENT,
-        /** It knows more to be decided than it has. */
+        /** It knows of decided instances that it has not delivered. */
         BEHIND,
         /** It takes the log from another learner, or waits for one that has it: acceptors have trimmed what it needs. */
         CATCHING_UP,
-        /** It was removed, or is not added yet: its log is not the whole. It serves other learners still. */
+        /** It was removed, or is not added yet, so its log is incomplete. It still serves other learners. */
         NO_MEMBER,
         /** It stopped: the next instance is trimmed. */
         BELOW_TRIM,

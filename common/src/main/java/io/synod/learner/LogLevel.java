@@ -6,9 +6,9 @@ import io.synod.protocol.entry.EntryReader;
 import io.synod.protocol.entry.LogEntry;
 
 /**
- * The protocol level by which each instance is read (rule M18). It follows from the log alone, so it is the same where an
- * instance is delivered, replayed from a store or taken from a peer, and it never falls. A change of members that is
- * void raises it too, since a snapshot does not tell which change is void. Immutable.
+ * The protocol level at which each instance is read (rule M18). The level follows from the log alone, so it is the same
+ * whether an instance is delivered, replayed from a store or taken from a peer. It never falls. Even a void change of
+ * members raises it, because a learner that starts from a snapshot cannot tell which changes are void. Immutable.
  *
  * @param present the level of the instance that was applied last
  * @param next the level that the log has named for later instances; {@code present} if it has named none
@@ -16,10 +16,13 @@ import io.synod.protocol.entry.LogEntry;
  */
 record LogLevel(int present, int next, long start) {
 
-    /** What a log begins with, unless its first batch says more. Stored logs fix it, whichever level a build writes. */
+    /**
+     * The level at which a log begins, unless its first batch has a level mark. Stored logs depend on this value, so it
+     * must not change with the level that a version writes.
+     */
     static final LogLevel FIRST = new LogLevel(2, 2, 0);
 
-    /** Returns what holds once the next instance is applied. */
+    /** Returns the level after the next instance is applied. */
     LogLevel at(long instance, Bytes batch) {
         LogLevel now = instance >= start ? atLeast(next) : this;
         if (instance == 1 && hasLevelMark(batch)) {
@@ -30,7 +33,7 @@ record LogLevel(int present, int next, long start) {
                 : new LogLevel(now.present, change.next().level(), instance + change.distance());
     }
 
-    /** Returns the same for who knows from the members that a level has begun. */
+    /** Returns a level raised to at least {@code level}, for a caller that knows that this level has begun. */
     LogLevel atLeast(int level) {
         return level <= present ? this : new LogLevel(level, Math.max(level, next), start);
     }

@@ -7,8 +7,9 @@ import io.synod.protocol.message.PrefixHash;
 import java.util.List;
 
 /**
- * The state that the decided log leads to up to a position: the session table, the idempotency keys, the ends of streams, the consumers, the protocol level and the rolling hash. It follows
- * from the log only, so it can be snapshotted, handed over, and built again from a snapshot and the log after it.
+ * The state that results from the decided log up to a position: the session table, the idempotency keys, the ends of
+ * streams, the consumers, the protocol level and the rolling hash. The state depends only on the log. So it can be
+ * snapshotted, given to a peer, and rebuilt from a snapshot and the log after it.
  *
  * <p>Inside a client it follows only that client's sessions, and is neither snapshotted nor compared. Not thread-safe.
  */
@@ -83,15 +84,18 @@ public final class LogState {
         return position;
     }
 
-    /** Inside a client, which has not seen the log from its start: members have a level from the next instance on. */
+    /**
+     * Raises the level to that of the members that decide the next instance. A client needs this because it has not
+     * seen the log from its start.
+     */
     void useLevel(int ofMembers) {
         level = level.atLeast(ofMembers);
     }
 
     /**
-     * Applies what was decided in the next instance; inside a client, in any later one.
+     * Applies the decided batch of the next instance. Inside a client the instance may be any later one.
      *
-     * @param checksum that of the batch ({@link Bytes#checksum})
+     * @param checksum the batch's checksum ({@link Bytes#checksum})
      * @return what is delivered at this instance
      */
     public List<Run> apply(long instance, long checksum, Bytes batch) {
@@ -115,12 +119,12 @@ public final class LogState {
         return runs;
     }
 
-    /** How many instances were applied to the snapshot, or to nothing, that it was made of. */
+    /** How many instances were applied since this state was created, either empty or from a snapshot. */
     long applied() {
         return applied;
     }
 
-    /** How many bytes those have. */
+    /** How many bytes the {@link #applied()} instances have. */
     long appliedBytes() {
         return appliedBytes;
     }

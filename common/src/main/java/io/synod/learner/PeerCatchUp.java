@@ -5,8 +5,8 @@ import io.synod.role.Effects;
 import java.util.List;
 
 /**
- * Whether acceptors can still show what the learner needs next, and what it takes over from peers where they cannot: a snapshot
- * that is further on, and what was delivered after it, instance by instance.
+ * Decides whether the acceptors can still show the learner's next instance, and catches up from a peer if they cannot.
+ * The learner takes a snapshot that is ahead of it, and then the peer's log after that snapshot, instance by instance.
  */
 final class PeerCatchUp {
 
@@ -39,9 +39,10 @@ final class PeerCatchUp {
     }
 
     /**
-     * Looks whether acceptors can show what is needed next, if something changed.
+     * Checks whether the acceptors can show the next instance, if anything has changed since the last check.
      *
-     * @return whether the learner can continue; not if acceptors cannot show it, and it takes nothing from peers
+     * @return false if the learner cannot continue, because the acceptors cannot show the instance and catching up is
+     *     off
      */
     boolean check(long nowNanos, Effects effects) {
         if (!checkDue) {
@@ -63,8 +64,9 @@ final class PeerCatchUp {
     }
 
     /**
-     * Returns whether nobody can show the next instance any more (rule S12): it is trimmed, and too few of the others have
-     * accepted it at one ballot, or will, since nothing is proposed again where an acceptor has trimmed.
+     * Returns whether the acceptors can no longer show the next instance (rule S12). That is so if an acceptor has
+     * trimmed it, and too few other acceptors have voted for it at one ballot or may still do so. A reproposal cannot
+     * help, because the leader proposes nothing that an acceptor has trimmed.
      */
     private boolean isBelowTrim(long nowNanos) {
         long next = window.next();
@@ -91,20 +93,27 @@ final class PeerCatchUp {
     }
 
     /**
-     * Whether an acceptor may still send its vote: not if it was asked often and sent none. A silent one is waited for only by a
-     * learner that has no other source: others turn to another learner, and one inside a client begins again at the present.
+     * Whether an acceptor may still send its vote. It is given up once it was asked often and sent none. Only a learner
+     * that has no other source keeps waiting for a silent acceptor. A learner that may catch up turns to a peer
+     * instead, and the learner inside a client begins again at the present.
      */
     private boolean maySendVote(int acceptor, long nowNanos) {
         boolean hasNoOtherSource = !settings.catchUp() && !settings.ownSessions();
         return !(repair.hasAskedOften() && (!hasNoOtherSource || acceptors.speaks(acceptor, nowNanos)));
     }
 
-    /** Whether there is any use in asking acceptors for what is needed next: one that has not trimmed it may come back. */
+    /**
+     * Whether it is still worth asking acceptors for the next instance. It is as long as some acceptor has not trimmed
+     * the instance, because that acceptor may come back.
+     */
     boolean asksAcceptors() {
         return !needed || acceptors.mayAnyHave(window.next());
     }
 
-    /** Takes over a snapshot of this log if it is needed and further on, and there is room; returns whether it did. */
+    /**
+     * Continues from a snapshot of this log if one is needed, it is ahead of the learner, and there is room. Returns
+     * whether the snapshot was used.
+     */
     boolean restore(LearnerSnapshot snapshot, LogState state, Effects effects) {
         if (!needed || !delivery.hasRoom() || snapshot.instance() < window.next()) {
             return false;
@@ -116,8 +125,8 @@ final class PeerCatchUp {
     }
 
     /**
-     * Takes over what was delivered in instances of this log, as far as it follows and there is room. Returns false if something is not what
-     * acceptors show to be decided: the peer has a wrong log.
+     * Delivers a peer's batches, as far as they continue this log and there is room. Returns false if a batch differs
+     * from the one that the acceptors show to be decided, which means that the peer's log is wrong.
      */
     boolean learn(long first, List<Bytes> batches, long nowNanos, Effects effects) {
         for (int i = 0; i < batches.size() && delivery.hasRoom(); i++) {

@@ -11,12 +11,13 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers clients that ask where their values stand. Acceptors tell clients first of what they accepted, so a question often comes just before its
- * instance is delivered here; it waits for that, or the client would have to ask again after a while.
+ * Answers clients that ask for the positions of their values. Acceptors send their votes to clients first, so a
+ * question often arrives just before its instance is delivered here. Such a question waits for the delivery, which
+ * saves the client a timeout and a second question.
  */
 final class PlaceQuestions {
 
-    /** Beyond this a client asks again. */
+    /** The most questions that may wait. Further ones are dropped, and their clients ask again. */
     private static final int WAITING_MAX = 4_096;
 
     private record Question(NodeId from, LogId logId, long instance, Message question) {}
@@ -53,7 +54,7 @@ final class PlaceQuestions {
         };
     }
 
-    /** Answers what waited for instances that are delivered by now. */
+    /** Answers the waiting questions whose instances have now been delivered. */
     void onDelivered(LogId logId, long delivered, Effects effects) {
         for (Question next = waiting.peek(); next != null && next.instance <= delivered; next = waiting.peek()) {
             waiting.remove();

@@ -3,8 +3,9 @@ package io.synod.learner;
 import io.synod.protocol.LogId;
 
 /**
- * The learner has delivered all that was delivered anywhere before some reads were asked for ({@link Learner#askReadPoint}): who has
- * applied the log up to here answers them linearizably from its own state.
+ * The learner has delivered everything that was delivered anywhere before some reads began
+ * ({@link Learner#askReadPoint}). An application that has applied the log up to this point can answer those reads
+ * linearizably from its own state.
  *
  * @param question the number that these reads were given
  * @param logId the log

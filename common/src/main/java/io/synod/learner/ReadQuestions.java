@@ -14,9 +14,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out how far this learner must deliver before it may answer a read (rules M11 to M13). What was delivered anywhere was accepted by
- * a phase-2 quorum, so the highest instance that any N - q2 + 1 acceptors have accepted is no lower. Any such set will do, so a read waits for the lowest: an acceptor may name an instance that is never decided, and die. No leader, lease or clock is
- * part of it. One question is under way at a time, and serves all reads that came before it was first sent.
+ * Finds out how far this learner must deliver before it may answer a read (rules M11 to M13). Every instance that was
+ * delivered anywhere was accepted by a phase-2 quorum. So it is at or below the highest instance that any set of N - q2
+ * + 1 acceptors has accepted. Any such set will do, and a read uses the set with the lowest result, because an acceptor
+ * may name an instance that is never decided, and then die. No leader, lease or clock is involved. One question is in
+ * progress at a time, and it serves all reads that began before it was first sent.
  */
 final class ReadQuestions {
 
@@ -43,7 +45,10 @@ final class ReadQuestions {
     /** By acceptor: the lowest instance that it has named in an answer to this question. */
     private final long[] answers = new long[Quorums.ACCEPTORS_MAX];
 
-    /** The last instance that former members decided, which those that are asked need not have accepted. */
+    /**
+     * The last instance that former members decided. A read waits at least for it, because the acceptors that are asked
+     * may not have accepted it.
+     */
     private long lastOfFormer;
 
     /** With enough answers, the instance that must be delivered. */
@@ -53,7 +58,9 @@ final class ReadQuestions {
     private long sentNanos;
     private long waitNanos;
 
-    /** @param random for the number of the first question: an answer that a former incarnation was given must not count */
+    /**
+     * @param random draws the number of the first question, so that an answer to a former incarnation does not count
+     */
     ReadQuestions(LearnerSettings settings, LearnerRules rules, RandomGenerator random) {
         this.layout = settings.layout();
         this.quorums = settings.quorums();
@@ -72,7 +79,10 @@ final class ReadQuestions {
         return memberships == null ? 0 : memberships.number();
     }
 
-    /** Returns the number of the question that serves a read which is asked for now; it is sent at the end of the round. */
+    /**
+     * Returns the number of the question that serves a read which begins now. The question is sent at the end of the
+     * round, or after the question in progress is served.
+     */
     long ask() {
         long serving = rules.servingQuestion(number, underWay);
         wanted |= serving > number;
@@ -109,7 +119,10 @@ final class ReadQuestions {
         return sorted;
     }
 
-    /** Whether the newest members include an acceptor's store; any of a configured acceptor does where those of this log are not known. */
+    /**
+     * Whether the newest members include an acceptor's store. While this log's members are unknown, any store of a
+     * configured acceptor counts.
+     */
     private boolean isOfMember(int acceptor, StorageId store) {
         Memberships known = memberships;
         return known == null || known.number() == 0 || !known.logId().equals(logId)
@@ -132,14 +145,15 @@ final class ReadQuestions {
     }
 
     /**
-     * Tells which reads may be answered, and asks for those that wait.
+     * Outputs a {@link ReadPoint} for the reads that may be answered, and sends the question for the reads that wait.
      *
      * @param log the learner's log; nothing is asked before it is known
      * @param delivered the last instance delivered
      */
     void onRound(LogId log, long delivered, long nowNanos, Effects effects) {
         if (underWay && (!log.equals(logId) || rules.asksAgain(askedNumber, membershipNumber()))) {
-            // Answers of the former log are of other instances, and those of former members miss what others decide.
+            // Start again: answers about a former log refer to other instances, and former members do not know what the
+            // new members decide.
             begin(log, nowNanos, effects);
         }
         if (underWay && isAnswered() && delivered >= highest) {
@@ -181,7 +195,10 @@ final class ReadQuestions {
         }
     }
 
-    /** Until the read is served, each further answer may lower what it waits for. */
+    /**
+     * Returns when the question is repeated. It is repeated even after enough answers, because each further answer may
+     * lower the instance that the read waits for.
+     */
     long nextDeadlineNanos() {
         return underWay && Integer.bitCount(answered) < quorums.acceptors() ? sentNanos + waitNanos : Long.MAX_VALUE;
     }

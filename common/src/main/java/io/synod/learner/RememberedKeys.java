@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The idempotency keys of delivered values, whatever session they came in, and where each value stands. A key is forgotten like a
- * session: when more instances than the limits say have passed since an entry named it. When there is no room, the longest unused
- * is forgotten first, and counted. All of it is a function of the log (rule S8).
+ * The idempotency keys of delivered values, from all sessions, with the position of each value. A key expires like a
+ * session, when no entry has named it for more instances than the limits allow. When the table is full, the least
+ * recently used key is forgotten, and counted. The whole table is a function of the log (rule S8).
  */
 final class RememberedKeys {
 
@@ -36,14 +36,14 @@ final class RememberedKeys {
         }
     }
 
-    /** The longest unused first. */
+    /** The keys, least recently used first. */
     private final LinkedHashMap<Digest, Remembered> keys = new LinkedHashMap<>();
 
     private long forgotten;
 
     RememberedKeys() {}
 
-    /** Continues from the keys of a snapshot, the longest unused first. */
+    /** Continues from the keys of a snapshot, given least recently used first. */
     RememberedKeys(List<Remembered> remembered) {
         for (Remembered one : remembered) {
             keys.put(one.key, one);
@@ -54,7 +54,7 @@ final class RememberedKeys {
         return keys.size();
     }
 
-    /** The keys, the longest unused first. */
+    /** The keys, least recently used first. */
     Collection<Remembered> all() {
         return keys.values();
     }
@@ -70,8 +70,8 @@ final class RememberedKeys {
     }
 
     /**
-     * Returns the digest that stands for the key of an entry. What was remembered under a key with its quotes is remembered under the
-     * key itself from then on, and used in this instance.
+     * Returns the digest of an entry's key. If the key is marked as quoted and a value is remembered under the key with
+     * its quotes, that value moves to the key without quotes, and counts as used in this instance.
      */
     Digest named(Bytes key, long instance) {
         Digest bare = Digest.of(QuotedKey.bare(key));
@@ -93,7 +93,7 @@ final class RememberedKeys {
         }
     }
 
-    /** An entry of an instance names a key that is remembered. */
+    /** Marks a remembered key as used, because an entry of this instance names it. */
     void use(Remembered known, long instance) {
         known.used = instance;
         keys.putLast(known.key, known);

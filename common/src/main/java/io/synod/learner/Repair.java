@@ -9,9 +9,10 @@ import io.synod.role.RoundTripEstimator;
 import java.util.List;
 
 /**
- * Closes gaps. The head of the window is blocked when it is not ready although it, or a later instance, is known to be
- * decided. Most gaps close by themselves, because votes and batches travel apart: how long that takes is measured, and
- * only a head blocked for longer is asked for, in ranges that grow while they are answered and shrink when they are not.
+ * Closes gaps by asking the acceptors for missing votes and batches. The head of the window is <i>blocked</i> if it is
+ * not ready although it, or a later instance, is known to be decided. Most gaps close by themselves, because votes and
+ * batches merely travel separately. This class measures how long that takes, and sends a request only when the head is
+ * blocked for longer. The requested ranges grow while they are answered, and shrink when they are not.
  */
 final class Repair {
 
@@ -27,13 +28,16 @@ final class Repair {
     private final AcceptorTracker acceptors;
     private final ComingBatches coming;
 
-    /** How long a blocked head takes to become ready by itself: estimated like a round trip, only slower. */
+    /**
+     * How long a blocked head takes to become ready by itself. It is estimated like a round trip, but adapts more
+     * slowly.
+     */
     private final RoundTripEstimator blockedTime = new RoundTripEstimator(16, 16, 0, 0);
 
     /** How long a request takes to be answered. */
     private final RoundTripEstimator replyTime = new RoundTripEstimator(8, 4, 4_000_000, 1_000_000);
 
-    /** How much longer a blocked head is waited for while requests prove needless. */
+    /** Extra time to wait for a blocked head, which grows when requests turn out to have been needless. */
     private long needlessNanos;
     private boolean needlessSeen;
 
@@ -49,7 +53,7 @@ final class Repair {
     private long askedFirst;
     private long askedLast;
     private long askedNanos;
-    /** What was known to be decided when it was last asked: all of it is overdue. */
+    /** The highest instance that was known to be decided at the last request. All instances up to it are overdue. */
     private long overdue;
     private long gapFirst;
     private long gapSinceNanos;
@@ -66,12 +70,15 @@ final class Repair {
         this.proposers = settings.layout().proposerNodes();
     }
 
-    /** Asks other proposers from now on: one that leads the next members proposes again among these, too. */
+    /**
+     * Sets the proposers that are asked to propose again. The leader of a newer membership also proposes again among
+     * the former acceptors.
+     */
     void askProposers(List<NodeId> newProposers) {
         proposers = newProposers;
     }
 
-    /** How many requests to send again were sent. */
+    /** How many resend requests were sent. */
     long requests() {
         return requests;
     }
@@ -87,7 +94,10 @@ final class Repair {
         return settings.repairNanosMin() + Math.min(patience, PATIENCE_NANOS_MAX);
     }
 
-    /** A batch came that had been asked for, though it was delivered already: the next request may wait longer. */
+    /**
+     * Handles a requested batch that arrived after its instance was delivered. The request was needless, so the next
+     * one waits longer.
+     */
     void onLateBatch(long instance) {
         if (!needlessSeen && attempts <= 1 && instance >= askedFirst && instance <= askedLast) {
             needlessSeen = true;
@@ -95,7 +105,9 @@ final class Repair {
         }
     }
 
-    /** To be called once a round, after all that is ready was taken out of the window. */
+    /**
+     * Sends the requests that are due. Call this once a round, after all ready instances were taken from the window.
+     */
     void onRound(Links links, long nowNanos, Effects effects) {
         overLinks = links.areUsed();
         long next = window.next();
@@ -139,7 +151,7 @@ final class Repair {
         if (next > askedLast || overdue == 0) {
             dueNanos = overdue >= next ? nowNanos : nowNanos + patienceNanos();
         } else {
-            // It was asked for together with others that came: the answer is on its way.
+            // This instance was requested together with others that have arrived, so its answer is on the way.
             waitNanos = replyWaitNanos();
             dueNanos = nowNanos + waitNanos;
         }
@@ -148,7 +160,8 @@ final class Repair {
     private void headCame(long next, long nowNanos) {
         long blockedNanos = nowNanos - headSinceNanos;
         needlessNanos -= needlessNanos / 16;
-        // What took longer than an answer takes was lost, and came because another learner asked: it says nothing of how long to wait.
+        // A head that was blocked for longer than a reply takes was lost, and arrived only because another learner
+        // asked for it. That time says nothing about how long to wait.
         if (attempts == 0 && head > askedLast && blockedNanos <= replyWaitNanos()) {
             blockedTime.onSample(blockedNanos);
         } else if (attempts == 1) {
@@ -191,7 +204,10 @@ final class Repair {
         return Math.min(Math.min(known, window.last()), first + span - 1);
     }
 
-    /** Asks for what is missing of a range: votes from all, batches from one, which changes with each attempt. */
+    /**
+     * Requests the missing parts of a range. Votes are requested from all acceptors, and batches from one acceptor,
+     * which changes with each attempt.
+     */
     private void ask(long first, long last, long nowNanos, Effects effects) {
         askedNanos = nowNanos;
         int ranges = 0;
@@ -215,7 +231,8 @@ final class Repair {
         int count = settings.layout().acceptors();
         int source = sourceOf(first, nowNanos);
         coming.askedOf(source);
-        // A batch that is here is mostly the decided one: only the votes can tell, and they cost less.
+        // A batch that has already arrived is usually the decided one. Request only the votes, which settle that and
+        // cost less.
         boolean batches = !(overLinks && votes && window.hasBatch(first));
         for (int acceptor = 0; acceptor < count; acceptor++) {
             if (acceptor == source || votes && settings.layout().acceptorIds().contains(acceptor)
@@ -228,7 +245,10 @@ final class Repair {
         }
     }
 
-    /** The usual source first, then the others in turn; one that is silent or has trimmed the instance only if no other is left. */
+    /**
+     * Returns the acceptor to ask for batches: first the usual source, then the others in turn. An acceptor that is
+     * silent or has trimmed the instance is chosen only if no other is left.
+     */
     private int sourceOf(long instance, long nowNanos) {
         int count = settings.layout().acceptors();
         int turn = acceptors.source() + attempts;
@@ -242,8 +262,9 @@ final class Repair {
     }
 
     /**
-     * Asks the proposers to propose again what is at or below the watermark, if all acceptors that speak have sent their votes
-     * and no ballot has a quorum: an acceptor is down, or a decision was seen at two ballots.
+     * Asks the proposers to propose instances at or below the watermark again. This is needed if all acceptors that are
+     * heard have sent their votes and no ballot has a quorum, because an acceptor is down or the votes are split
+     * between two ballots.
      */
     private void repropose(long nowNanos, Effects effects) {
         long end = head;
@@ -268,7 +289,9 @@ final class Repair {
         return true;
     }
 
-    /** Whether the next instance was asked for so often that an acceptor that has not answered will not. */
+    /**
+     * Whether the next instance was requested so often that an acceptor that has not answered yet is not expected to.
+     */
     boolean hasAskedOften() {
         return blocked && attempts >= ATTEMPTS_MANY;
     }

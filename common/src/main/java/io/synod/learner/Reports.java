@@ -12,13 +12,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports to acceptors and other learners up to where the log is durable here, and compares rolling hashes with theirs (rule S13).
- * A learner that stops because its log may be wrong takes back for a while what it reported.
+ * Reports to acceptors and other learners how far this learner's log is durable, and compares rolling hashes with the
+ * other learners (rule S13). A learner that stops because its log may be wrong reports for a while that it holds
+ * nothing, which retracts its earlier reports.
  */
 final class Reports {
 
     private static final long NOTHING_YET = -1;
-    /** For how many leases a learner takes back what it reported: some of these reports may be lost. */
+    /** For how many leases a learner keeps sending the retraction, because some of these reports may be lost. */
     private static final int TAKING_BACK_LEASES = 3;
 
     /** What is reported. */
@@ -45,7 +46,9 @@ final class Reports {
     private boolean withHashes;
     private long endNanos = Long.MAX_VALUE;
 
-    /** @param random draws for the storage id under which a learner takes back what it reported */
+    /**
+     * @param random draws the storage id under which a learner retracts its reports
+     */
     Reports(LearnerSettings settings, StorageId storageId, RandomGenerator random) {
         this.settings = settings;
         this.random = random;
@@ -53,7 +56,7 @@ final class Reports {
         this.comparison = new HashComparison(settings.id(), settings.layout().learnerIds(), settings.leaseNanos());
     }
 
-    /** Reports to other members from now on, and compares with other learners. */
+    /** Switches to a new membership, whose nodes get the reports and whose learners' hashes are compared. */
     void use(LearnerSettings members) {
         settings = members;
         comparison = new HashComparison(members.id(), members.layout().learnerIds(), members.leaseNanos());
@@ -69,7 +72,7 @@ final class Reports {
         compareDue = true;
     }
 
-    /** Another log was joined: what others reported of the former does not count any more. */
+    /** Forgets what other learners reported, because this learner has joined another log. */
     void forgetOthers() {
         comparison.forget();
     }
@@ -85,10 +88,10 @@ final class Reports {
     }
 
     /**
-     * What was reported is not durable any more: a report under a storage id of a higher generation voids those under the former, also
-     * those that it overtakes.
+     * Retracts the earlier reports, because what they named is no longer durable. A report under a storage id of a
+     * higher generation voids all reports under the former id, even those that arrive after it.
      *
-     * @param drawn drawn at random, for that storage id
+     * @param drawn a random number for the new storage id
      */
     void renew(long drawn) {
         storageId = new StorageId(storageId.generation() + 1, drawn);
@@ -100,12 +103,15 @@ final class Reports {
         return storageId;
     }
 
-    /** The next report is sent in the next round, changed or not. */
+    /** Sends a report in the next round, even if nothing has changed. */
     void reportAtOnce() {
         atOnce = true;
     }
 
-    /** Tells a leader what is durable here, so that it lets no learner go that has the only copy (rule M22). */
+    /**
+     * Tells a leader how far the log is durable here, so that the leader does not remove the learner with the only copy
+     * (rule M22).
+     */
     void answerProbe(NodeId leader, LogId logId, long durable, Effects effects) {
         effects.send(leader, new Report(storageId, logId, durable, List.of()));
     }
@@ -116,11 +122,13 @@ final class Reports {
     }
 
     /**
-     * The learner stopped because its log may be wrong. For a while it reports that it holds nothing, so that nobody trims by what it
-     * reported before. It reports its hashes too: others may not have had them before it stopped, and could not find out otherwise that
-     * they differ.
+     * Starts retracting the reports, because the learner has stopped and its log may be wrong. For a while the learner
+     * reports that it holds nothing, so that no acceptor trims on the strength of an earlier report. It reports its
+     * hashes too, because the other learners may not have received them yet, and could not otherwise find the
+     * difference.
      *
-     * @param hashes whether to report them; not if an earlier run did, since the others may have been repaired since
+     * @param hashes whether to report the hashes; false if an earlier run did, because the other learners may have been
+     *     repaired since
      */
     void takeBack(boolean hashes) {
         mode = Mode.TAKING_BACK;

@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The rolling hash of the delivered log: of what was decided, and of what was delivered of it. It is kept at multiples of
- * {@link ProtocolLimits#HASH_INTERVAL_INSTANCES}, the newest {@link ProtocolLimits#HASHES_MAX} of them (rule S13).
+ * The rolling hash of the delivered log, which covers both the decided batches and the values delivered from them. The
+ * hash is recorded every {@link ProtocolLimits#HASH_INTERVAL_INSTANCES} instances, and the newest
+ * {@link ProtocolLimits#HASHES_MAX} records are kept (rule S13).
  */
 final class RollingHash {
 

@@ -17,12 +17,12 @@ final class Session {
     /**
      * Values decided before their turn.
      *
-     * @param values a part of a block, which does not share the batch's array, so that it does not keep that in memory
+     * @param values a part of a block, copied so that it does not keep the batch's whole array in memory
      * @param key the digest of the idempotency key of a single value; null if it has none
      */
     record Buffered(LogEntry.Values values, @Nullable Digest key) {}
 
-    /** The numbers of a block, from {@code first} to before {@code end}. */
+    /** The numbers {@code [first, end)} of a block. */
     private record Numbers(long first, long end) {}
 
     final SessionId id;
@@ -36,21 +36,24 @@ final class Session {
     /** The instance in which an entry last named the session. */
     long used;
 
-    /** How many other sessions were used since; counted only inside a client. */
+    /** How many other sessions were used since this one was last used; counted only inside a client. */
     int othersUsed;
 
-    /** How many openings the log had since; counted only inside a client. */
+    /** How many openings the log has had since this session was last used; counted only inside a client. */
     int openedSince;
 
     boolean renewalAsked;
 
-    /** The instance since which values are buffered; of no meaning while there are none. */
+    /** The instance since which values have been buffered; meaningless while none are buffered. */
     long bufferedSince;
 
-    /** What all sessions had been given up to then ({@link SessionTable}); counted only inside a client. */
+    /**
+     * The running cost of all sessions' values ({@link SessionTable}) at {@link #bufferedSince}; counted only inside a
+     * client.
+     */
     long sessionsCostThen;
 
-    /** How many bytes envelopes left out of each block that came too early; only inside a client. */
+    /** For each block that was decided before its turn, how many bytes its envelope left out; only inside a client. */
     private @Nullable TreeMap<Numbers, Integer> leftOut;
 
     private long leftOutBytes;
@@ -84,7 +87,7 @@ final class Session {
         }
     }
 
-    /** Returns the buffered values that end above {@code number} and begin lowest, or null. */
+    /** Returns the first buffered values that end above {@code number}, or null. */
     @Nullable
     Buffered bufferedAbove(long number) {
         if (buffered == null) {
@@ -98,7 +101,7 @@ final class Session {
         return after == null ? null : after.getValue();
     }
 
-    /** Keeps values, of which none is buffered, until their turn. */
+    /** Buffers values until their turn. None of them may be buffered already. */
     void buffer(Buffered values) {
         if (buffered == null) {
             buffered = new TreeMap<>();
@@ -107,7 +110,7 @@ final class Session {
         bufferedBytes += values.values().body().length();
     }
 
-    /** Returns what the buffered values count against the bound over all sessions. */
+    /** Returns how many bytes the buffered values count for against the limit that all sessions share. */
     long bufferedCost() {
         return buffered == null ? 0 : bufferedBytes + (long) SessionLimits.BUFFERED_OVERHEAD_BYTES * buffered.size();
     }
@@ -117,7 +120,10 @@ final class Session {
         return bufferedBytes;
     }
 
-    /** Notes how many bytes the envelope of a block that came too early has left out. The same block counts once. */
+    /**
+     * Records how many bytes the envelope left out of a block that was decided before its turn. A repeated block counts
+     * once.
+     */
     void leaveOut(LogEntry.Values block, int bytes) {
         if (bytes == 0) {
             return;
@@ -129,7 +135,7 @@ final class Session {
         leftOutBytes += before == null ? bytes : bytes - before;
     }
 
-    /** Returns how many bytes at most were left out of the values that are buffered. */
+    /** Returns an upper bound on the bytes that envelopes left out of the buffered values. */
     long leftOutBytes() {
         while (leftOut != null && !leftOut.isEmpty() && leftOut.firstKey().end() <= next) {
             leftOutBytes -= leftOut.pollFirstEntry().getValue();

@@ -3,7 +3,8 @@ package io.synod.learner;
 import io.synod.protocol.SessionId;
 
 /**
- * An opening entry was delivered: it opened a session, or it repeated the nonce of an open one and is answered by that one.
+ * An opening entry was delivered. It either opened a new session, or repeated the nonce of an open session and was
+ * given that session.
  *
  * @param nonceHigh the high half of the opening's nonce
  * @param nonceLow the low half

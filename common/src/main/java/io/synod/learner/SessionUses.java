@@ -6,10 +6,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 
 /**
- * Counts, for each session of this client, the distinct other sessions used since it was. A learner inside a client does
- * not know the session table, but a table of n can drop a session as the longest idle only when n - 1 others were used
- * in the same instance or after it. Uses in one instance count for each other, whatever their order: of equally idle sessions the
- * table drops the lowest id.
+ * Counts, for each session of this client, how many distinct other sessions were used since its last use. The learner
+ * inside a client does not know the session table. But a table of n sessions can evict a session as the longest idle
+ * only if n - 1 others were used in the same instance or later. Uses within one instance count against each other
+ * whatever their order, because among equally idle sessions the table evicts the one with the lowest id.
  */
 final class SessionUses {
 
@@ -19,8 +19,8 @@ final class SessionUses {
     private int usedInInstance;
 
     /**
-     * @param remembered how many sessions are remembered; a session that was forgotten may be counted twice, which only
-     *     makes the count err upwards
+     * @param remembered how many sessions are remembered; a forgotten session may be counted twice, which only makes
+     *     the count too high
      */
     SessionUses(int remembered) {
         this.remembered = remembered;
@@ -31,7 +31,7 @@ final class SessionUses {
         usedInInstance = 0;
     }
 
-    /** The log has an opening. */
+    /** Counts an opening entry of the log for each of this client's sessions. */
     void opening(Collection<Session> own) {
         for (Session mine : own) {
             mine.openedSince++;

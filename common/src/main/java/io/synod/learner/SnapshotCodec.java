@@ -17,7 +17,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of a {@link LogState}, big-endian. Format 3 is written until the log names a protocol level above 2, so that earlier builds read it; then format 4, which has the level, and from the first append on format 5. Format 2, which is read too, has no instance since which values are buffered:
+ * Encodes a {@link LogState} in big-endian order. Format 3 is written until the log names a protocol level above 2, so
+ * that earlier versions can read the snapshot. After that format 4 is written, which adds the level, and from the first
+ * append on format 5, which adds the streams. Format 2 is only read, and lacks the field "buffered since instance". In
+ * this layout each number after a field is its size in bytes:
  *
  * <pre>
  *   format 4
@@ -64,10 +67,10 @@ final class SnapshotCodec {
 
     private SnapshotCodec() {}
 
-    /** How many bytes a snapshot has at most, told without a look at each session. */
+    /** Returns an upper bound on the size of a snapshot, without visiting each session. */
     static long lengthMax(RollingHash hash, SessionTable table) {
         StreamTable streams = table.streams();
-        // What buffered values cost is more than what is written of them.
+        // Buffered values count for more bytes than they take in a snapshot, so their cost is an upper bound.
         return headLength(hash) + (long) SESSION_BYTES * table.size() + table.bufferedCost()
                 + Integer.BYTES + (long) KEY_BYTES * table.keys().size()
                 + (streams == null ? 0 : streamsHeadLengthMax(streams) + (long) STREAM_BYTES * streams.ends().size());
@@ -81,7 +84,7 @@ final class SnapshotCodec {
         return BUFFERED_BYTES + (buffered.key() == null ? 0 : DIGEST_BYTES) + buffered.values().body().length();
     }
 
-    /** Writes all that stands before the sessions, and how many there are. */
+    /** Writes everything that precedes the sessions, and the number of sessions. */
     static void writeHead(LogLevel level, long values, RollingHash hash, SessionTable table, ByteBuffer out) {
         if (level.equals(LogLevel.FIRST)) {
             out.putInt(FORMAT);
@@ -131,7 +134,7 @@ final class SnapshotCodec {
                 + streams.consumers().size() * (CONSUMER_BYTES_MIN + StreamLimits.NAME_BYTES_MAX);
     }
 
-    /** Writes all of a table that stands before the ends of its streams, and how many those are. */
+    /** Writes the floor and the consumers of a stream table, and the number of stream ends that follow. */
     static void writeHead(StreamTable streams, ByteBuffer out) {
         streams.floor().writeTo(out);
         out.putInt(streams.consumers().size());
@@ -226,7 +229,9 @@ final class SnapshotCodec {
         return new Digest(in.getLong(), in.getLong());
     }
 
-    /** Reads how many of something follow, and refuses what there is no room for. */
+    /**
+     * Reads a count of items, and refuses it if it exceeds {@code max} or the remaining bytes cannot hold the items.
+     */
     private static int count(ByteBuffer in, int bytesEach, int max) {
         int count = in.getInt();
         if (count < 0 || count > max || (long) count * bytesEach > in.remaining()) {

@@ -13,12 +13,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a snapshot in slices, so that no round of the loop is long: one of two million keys takes longer than a leader may be silent. Until
- * it is complete nothing may be applied to the state.
+ * Writes a snapshot in slices, so that no round of the loop takes long. Writing a snapshot with two million keys at
+ * once would take longer than the leader timeout. Nothing may be applied to the state until the snapshot is complete.
  */
 final class SnapshotWriter {
 
-    /** Small enough for every collector to treat it as any other object. */
+    /** The size of a part. It is small enough that no garbage collector treats it as a large object. */
     private static final int PART_BYTES = 256 << 10;
 
     private final List<Bytes> parts = new ArrayList<>();
@@ -44,9 +44,9 @@ final class SnapshotWriter {
     }
 
     /**
-     * Writes on until there are {@code bytes} more, or all.
+     * Writes at least {@code bytes} more bytes, or the rest of the snapshot.
      *
-     * @return whether it is complete
+     * @return whether the snapshot is complete
      */
     boolean write(int bytes) {
         long written = 0;

@@ -1,12 +1,12 @@
 package io.synod.learner;
 
 /**
- * What of a learner's store was found to be unreadable, though it was durable. Only what was read is known: more may be damaged in
- * between.
+ * The part of a learner's store that was durable but turned out to be unreadable. Only the records that were read are
+ * known to be damaged, and more may be damaged between them.
  *
  * @param first the lowest instance whose record, or snapshot, cannot be read
- * @param last the highest
- * @param what what was found first, and where: the file and the offset, if the engine names them
+ * @param last the highest such instance
+ * @param what the first error that was found, with the file and the offset if the storage engine names them
  */
 public record StoreDamage(long first, long last, String what) {
 
@@ -16,12 +16,12 @@ public record StoreDamage(long first, long last, String what) {
         }
     }
 
-    /** Returns the same damage with another instance. */
+    /** Returns this damage extended to include another instance. */
     public StoreDamage with(long instance) {
         return new StoreDamage(Math.min(first, instance), Math.max(last, instance), what);
     }
 
-    /** Returns it in one sentence. */
+    /** Describes the damage in one sentence. */
     public String text() {
         return "what is stored of instance" + (first == last ? " " + first : "s " + first + " to " + last)
                 + " is damaged: " + what;

@@ -13,17 +13,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What learners know of streams to judge appends: where the most recently written streams end, the floor below which they have forgotten
- * that, and the consumers (rules T5, T8). It follows from the log, and begins with the log's first append.
+ * The state that learners need to judge appends (rules T5, T8): where the most recently written streams end, the floor
+ * up to which ends have been forgotten, and the consumers. The table is a function of the log, and begins with the
+ * log's first append.
  *
- * <p>Streams are known by a hash. Two that share one only fail a condition that would have held, which the client then tries again.
+ * <p>Streams are identified by a hash. A collision can only fail a condition that would have held, and the client then
+ * tries the append again.
  */
 final class StreamTable {
 
     private final int capacity;
     private final LearnerRules rules;
 
-    /** The longest unwritten first. */
+    /** The last position of each stream, by the stream's hash, least recently written first. */
     private final LinkedHashMap<Long, Place> ends = new LinkedHashMap<>();
 
     private final TreeMap<String, ConsumerPosition> consumers = new TreeMap<>();
@@ -33,8 +35,8 @@ final class StreamTable {
     private long sum;
 
     /**
-     * @param floor no stream that is not remembered has a value after it
-     * @param limits those of the genesis entry, so that all learners of a log remember as many streams
+     * @param floor a position after which no forgotten stream has a value
+     * @param limits the limits of the genesis entry, so that all learners of a log remember the same number of streams
      */
     StreamTable(Place floor, SessionLimits limits, LearnerRules rules) {
         this.floor = floor;
@@ -90,7 +92,10 @@ final class StreamTable {
         return known == null ? Place.NOWHERE : known.position();
     }
 
-    /** Notes the labeled ones among values that are delivered from a place on. */
+    /**
+     * Moves the ends of the streams that delivered values are labeled with. The first value has the index
+     * {@code firstIndex}.
+     */
     void delivered(Bytes body, long instance, int firstIndex) {
         int index = firstIndex;
         for (int at = 0; at < body.length(); index++) {
@@ -106,7 +111,7 @@ final class StreamTable {
         }
     }
 
-    /** Notes that a stream ends at a place, which is at or after the ends of all others. */
+    /** Records that a stream ends at a place, which must be at or after the ends of all other streams. */
     void end(long stream, Place place) {
         Place before = ends.putLast(stream, place);
         sum += hashOf(stream, place) - (before == null ? 0 : hashOf(stream, before));

@@ -1,10 +1,11 @@
 package io.synod.learner;
 
 /**
- * Why the log that a learner delivered may be wrong. Its store remembers it, so that no later start delivers more.
+ * The reason why the log that a learner delivered may be wrong. The learner's store remembers it, so that the learner
+ * delivers nothing more after a restart.
  *
- * @param reason why it stopped; one of content
- * @param detail the same in one sentence, with the numbers
+ * @param reason why the learner stopped; {@link LearnerStopped.Reason#isOfContent} must be true of it
+ * @param detail the reason in one sentence, with the numbers
  */
 public record SuspectLog(LearnerStopped.Reason reason, String detail) {
 
@@ -14,7 +15,7 @@ public record SuspectLog(LearnerStopped.Reason reason, String detail) {
         }
     }
 
-    /** What a later start says: the reason, and what to do. */
+    /** Returns the message for a later start, which gives the reason and the remedy. */
     public String text() {
         return "its log is in doubt since an earlier run; start it on an empty directory, so that it takes the log from"
                 + " another learner: " + detail;

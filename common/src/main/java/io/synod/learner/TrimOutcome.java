@@ -9,17 +9,18 @@ import java.util.List;
  * @param instance the instance it asked to trim up to
  * @param kind the outcome
  * @param trimPoints how far each acceptor has trimmed, by acceptor id; {@link #NOT_ANSWERED_YET} for one that did not answer
- * @param held up to where the log is durable at each configured learner, as far as the acceptors know, by learner id
- * @param blocking the ids of the learners that are waited for and hold less than {@code instance}, the one that holds least first
- * @param excluded the ids of the learners that no acceptor that answered waits for
- * @param notExcluded the learners that the request named to be excluded, and acceptors that wait for them all the same
+ * @param held how far each configured learner's log is durable, as far as the acceptors know, by learner id
+ * @param blocking the ids of the learners that acceptors wait for and that hold less than {@code instance}, beginning
+ *     with the one that holds least
+ * @param excluded the ids of the learners that every answering acceptor has excluded
+ * @param notExcluded the learners that the request asked to exclude, each with the acceptors that still wait for it
  */
 public record TrimOutcome(
         long request, long instance, Kind kind, List<Long> trimPoints, List<Long> held, List<Integer> blocking,
         List<Integer> excluded, List<NotExcluded> notExcluded)
         implements LearnerOutput {
 
-    /** As a trim point: the acceptor did not answer. */
+    /** The trim point that is given for an acceptor that did not answer. */
     public static final long NOT_ANSWERED_YET = -1;
 
     /**
@@ -39,8 +40,9 @@ public record TrimOutcome(
         /** Every acceptor that answered, a phase-1 quorum at least, has trimmed that far. */
         TRIMMED,
         /**
-         * It is not durable at the trim quorum of learners. Acceptors trim it by themselves when it is, if the learner that was asked had
-         * delivered it; otherwise they were not asked to.
+         * The trim quorum of learners does not hold the instance durably yet. If the learner that got the request had
+         * delivered the instance, the acceptors trim it by themselves once the quorum holds it. Otherwise the acceptors
+         * were not asked to trim.
          */
         BLOCKED,
         /** Too few acceptors answered in time. */

@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Asks acceptors to trim: by itself after so many instances or bytes, or when an acceptor is nearly full, and for requests
- * from outside, which get an outcome. It only asks; acceptors trim what is durable at the trim quorum of learners (rule S9).
+ * Asks acceptors to trim. It asks by itself after a number of instances or bytes, and when an acceptor is nearly full.
+ * It also passes on external requests, each of which gets an outcome. Asking is always safe, because acceptors trim
+ * only what the trim quorum of learners holds durably (rule S9).
  */
 final class TrimRequester {
 
@@ -32,7 +33,7 @@ final class TrimRequester {
     private static final class Request {
         final long number;
         final long instance;
-        /** What acceptors are asked to trim; 0 asks only for their state. */
+        /** The instance up to which acceptors are asked to trim; 0 asks only for their state. */
         final long wanted;
         /** The learners that acceptors are asked not to wait for. */
         final List<Integer> gone;
@@ -53,7 +54,10 @@ final class TrimRequester {
     private final ArrayDeque<Request> requests = new ArrayDeque<>();
     private long[] asked;
     private long[] trimPoints;
-    /** Up to where the log is durable at each learner, as each acceptor's newest answer says: by acceptor, then by learner. */
+    /**
+     * How far each learner's log is durable according to each acceptor's newest answer, indexed by acceptor and then by
+     * learner.
+     */
     private long[][] durable;
 
     /** The learners that are not to be waited for, until they report. */
@@ -66,7 +70,7 @@ final class TrimRequester {
     private long askedAtBytes;
     private long target;
     private long trimmed;
-    /** When a trim that is due is asked for, if no other learner has had it done by then. */
+    /** When to ask for a trim that is due, unless another learner's request has caused a trim by then. */
     private long askNanos = Long.MAX_VALUE;
     private long nextSendNanos = Long.MAX_VALUE;
     /** The last instance that former members decided, and when acceptors are asked to trim it. */
@@ -83,7 +87,7 @@ final class TrimRequester {
         excludedAt.addAll(Collections.nCopies(settings.layout().acceptors(), List.of()));
     }
 
-    /** Asks other acceptors from now on. */
+    /** Switches to the acceptors of a new membership, and ends the open requests. */
     void use(LearnerSettings members, Effects effects) {
         while (!requests.isEmpty()) {
             finish(requests.removeFirst(), effects);
@@ -98,15 +102,16 @@ final class TrimRequester {
     }
 
     /**
-     * Other members have taken over. After a while acceptors are asked to trim what was decided before, whether this learner asks for other
-     * trims or not: until that is done no other change can be made, and those that left may not go (rules M9, M10).
+     * Schedules a trim of the instances that former members decided, now that new members have taken over. This learner
+     * asks for that trim even if it asks for no others. Until the trim is done, no other change can be made, and the
+     * removed members must keep running (rules M9, M10).
      */
     void onTakeOver(long before, long nowNanos) {
         takenOverAt = before;
         takeOverNanos = nowNanos + Math.max(settings.trim().takeOverNanos(), settings.leaseNanos());
     }
 
-    /** Another log was joined before anything was delivered: what acceptors said of the former does not count any more. */
+    /** Forgets what the acceptors said, because the learner has joined another log before it delivered anything. */
     void forget() {
         Arrays.fill(asked, 0);
         Arrays.fill(trimPoints, TrimOutcome.NOT_ANSWERED_YET);
@@ -135,7 +140,10 @@ final class TrimRequester {
         askedAtBytes = bytes;
     }
 
-    /** An acceptor has trimmed. If another learner asked for it, this one need not ask for as long as after a trim of its own. */
+    /**
+     * Records an acceptor's trim point. If another learner asked for the trim, this learner starts counting towards its
+     * next request anew, as after a trim of its own.
+     */
     void onTrimPoint(long trimPoint, long delivered) {
         if (trimPoint > Math.max(target, trimmed)) {
             countFrom(delivered);
@@ -152,9 +160,10 @@ final class TrimRequester {
     }
 
     /**
-     * An acceptor is nearly full. However few instances were delivered since the last request, it is asked to trim all but the slack, and
-     * if that is trimmed already, the slack too: a full acceptor accepts nothing, so nothing more would ever be delivered, and no
-     * further trim asked for.
+     * Asks for a trim because an acceptor is nearly full, however few instances were delivered since the last request.
+     * The request covers everything but the slack, or the slack too if the rest is already trimmed. Otherwise the
+     * acceptor would fill up and accept nothing, nothing more would be delivered, and no further trim would be
+     * requested.
      */
     void onNearlyFull(long trimPoint, long delivered, long nowNanos) {
         if (!settings.trim().allowed() || nowNanos < nextNearlyFullNanos) {
@@ -169,7 +178,10 @@ final class TrimRequester {
         ask(wanted, nowNanos);
     }
 
-    /** The newest marked instance with enough after it: the slack in instances, or a quarter of the trim bytes. */
+    /**
+     * Returns the newest marked instance that leaves enough slack after it, which is either the slack in instances or a
+     * quarter of the bytes between two trims.
+     */
     private long beforeSlack(long instance) {
         long before = 0;
         for (Iterator<Mark> it = marks.iterator(); it.hasNext(); it.remove()) {
@@ -184,11 +196,12 @@ final class TrimRequester {
     }
 
     /**
-     * Takes a request from outside. Acceptors are not asked to trim what this learner has not delivered: they would trim right up to it
-     * for a long time to come, and cut off clients' learners.
+     * Takes an external request. Acceptors are not asked to trim an instance that this learner has not delivered. They
+     * would otherwise trim every instance as soon as learners hold it, for a long time to come, and cut off clients'
+     * learners.
      *
-     * @param gone the learners that acceptors are not to wait for: those that any acceptor excludes are named in all later requests too,
-     *     until they report
+     * @param gone the learners that acceptors are not to wait for. A learner that any acceptor excludes is named in all
+     *     later requests too, until it reports
      */
     void request(long number, long instance, List<Integer> gone, long delivered, long nowNanos, Effects effects) {
         if (!settings.trim().allowed()) {
@@ -209,14 +222,14 @@ final class TrimRequester {
         return learner != settings.id() && settings.layout().learnerIds().contains(learner);
     }
 
-    /** A learner has reported: it is waited for again. */
+    /** Ends the exclusion of a learner, because it has reported. */
     void onReport(int learner) {
         excluded.remove(learner);
     }
 
     /**
-     * An acceptor has restarted, and has forgotten what it was asked. It is asked again, until it excludes the same learners: it does so only
-     * when they have been silent for long enough.
+     * Repeats the request to an acceptor that has restarted and so has forgotten it. The request is repeated until the
+     * acceptor excludes the same learners again, which it does only after they have been silent for long enough.
      */
     void onRestart(int acceptor, long nowNanos) {
         asked[acceptor] = 0;
@@ -315,7 +328,10 @@ final class TrimRequester {
                         refused));
     }
 
-    /** The learners that were to be excluded and are waited for. If no acceptor excludes one, that is not asked for any more: it was refused. */
+    /**
+     * Returns the learners that the request asked to exclude but that acceptors still wait for. If every answering
+     * acceptor refused to exclude a learner, later requests no longer name that learner.
+     */
     private List<TrimOutcome.NotExcluded> refused(Request request) {
         List<TrimOutcome.NotExcluded> refused = new ArrayList<>();
         for (int learner : request.gone) {
@@ -335,7 +351,7 @@ final class TrimRequester {
         return refused;
     }
 
-    /** The learners that none of the acceptors that answered waits for. */
+    /** Returns the learners that every answering acceptor has excluded. */
     private List<Integer> excludedBy(int answered) {
         TreeSet<Integer> all = new TreeSet<>(excluded);
         for (int acceptor = 0; acceptor < excludedAt.size(); acceptor++) {
@@ -347,8 +363,9 @@ final class TrimRequester {
     }
 
     /**
-     * Up to where the log is durable at a learner, as far as the acceptors know that answered. One that has restarted may not have its
-     * report yet, so the highest counts. What a silent one said does not count: the learner may have lost its store since.
+     * Returns how far a learner's log is durable, according to the acceptors that answered. The highest answer counts,
+     * because a restarted acceptor may not have the learner's report yet. An earlier answer of a silent acceptor does
+     * not count, because the learner may have lost its store since.
      */
     private long durableAt(int learner, int answered) {
         long most = 0;

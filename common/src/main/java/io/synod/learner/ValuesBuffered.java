@@ -3,7 +3,8 @@ package io.synod.learner;
 import io.synod.protocol.SessionId;
 
 /**
- * Inside a client: values were decided before values of lower numbers, and are buffered until these are decided. Given once for each.
+ * Inside a client: some values were decided before values with lower numbers, and are buffered until those are decided
+ * too. This event is output once for each value.
  *
  * @param session the session
  * @param firstNumber the number of the first value

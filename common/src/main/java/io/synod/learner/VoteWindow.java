@@ -6,13 +6,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The undelivered instances from {@link #next} on, as many as fit a ring: for each the newest vote of every acceptor and
- * the batch of the highest ballot that came. An instance is decided once a phase-2 quorum of distinct acceptors has
- * accepted at one ballot, and ready once a batch at or above that ballot is here too.
+ * Collects votes for the undelivered instances from {@link #next} on, in a ring of bounded size. For each instance it
+ * keeps the newest vote of every acceptor, and the batch with the highest ballot. An instance is <i>decided</i> once a
+ * phase-2 quorum of distinct acceptors has accepted it at one ballot. It is <i>ready</i> once a batch at or above that
+ * ballot has arrived too.
  */
 final class VoteWindow {
 
-    /** What became of an accepted that was offered. */
+    /** The result of offering a vote to the window. */
     enum Offer {
         TAKEN,
         /** Its instance was delivered before. */
@@ -23,7 +24,7 @@ final class VoteWindow {
         NO_ROOM,
         /** The bytes are not those that the checksum names. */
         DAMAGED,
-        /** It shows two batches where there can be one; {@link #breach} says more. */
+        /** The vote shows two different batches where only one is possible; {@link #breach} has the details. */
         TWO_VALUES
     }
 
@@ -99,7 +100,7 @@ final class VoteWindow {
         return Math.min(next + mask, end);
     }
 
-    /** Takes no votes after an instance, which these acceptors decide last (rule M7). */
+    /** Sets the last instance that these acceptors decide. Votes for later instances are not taken (rule M7). */
     void endAfter(long instance) {
         end = instance;
     }
@@ -114,7 +115,7 @@ final class VoteWindow {
         return bytes;
     }
 
-    /** Which instance has two batches, in one sentence; empty while none was seen to have two. */
+    /** A sentence that says which instance has two different batches; empty if none was found. */
     String breach() {
         return breach;
     }
@@ -186,7 +187,10 @@ final class VoteWindow {
         return count;
     }
 
-    /** Returns whether something known of the instance rules out this checksum at this ballot (rules S4, S5). */
+    /**
+     * Returns whether a known vote, batch or decision of the instance rules out this checksum at this ballot (rules S4,
+     * S5).
+     */
     private static boolean contradicts(Slot slot, Ballot ballot, long checksum) {
         if (slot.decided != null && slot.decidedChecksum != checksum && !ballot.isBelow(slot.decided)) {
             return true;
@@ -207,7 +211,7 @@ final class VoteWindow {
             return true;
         }
         int replaced = slot.batch == null ? 0 : slot.batch.length();
-        // There is always room for the next instance, or nothing more would be delivered.
+        // The next instance is kept even above the byte limit, because otherwise delivery would stall for good.
         if (slot.instance != next && bytes - replaced + batch.length() > bytesMax) {
             return false;
         }
@@ -230,7 +234,7 @@ final class VoteWindow {
         }
     }
 
-    /** The highest instance of which a batch has come, also beyond the window. */
+    /** The highest instance whose batch has arrived, even if it lay beyond the window. */
     long batchMax() {
         return batchMax;
     }
@@ -276,7 +280,7 @@ final class VoteWindow {
         return voters;
     }
 
-    /** Returns how many acceptors' newest votes in the instance are at one ballot, of the ballot that has most. */
+    /** Returns the largest number of acceptors whose newest votes in the instance have the same ballot. */
     int votesAtOneBallot(long instance) {
         Slot slot = find(instance);
         int most = 0;
@@ -292,7 +296,7 @@ final class VoteWindow {
     /**
      * Takes the batch of the next instance, which must be ready, out of the window.
      *
-     * @return the batch; null if it is not the one that was decided, which {@link #breach} then tells
+     * @return the batch; null if it differs from the decided batch, and {@link #breach} then has the details
      */
     @Nullable
     Bytes take() {
@@ -315,10 +319,10 @@ final class VoteWindow {
     }
 
     /**
-     * The next instance was learned elsewhere: what is known of it here is not needed.
+     * Skips the next instance, because the learner got its batch from a peer.
      *
-     * @param checksum that of what was learned
-     * @return false if a quorum shows that another batch was decided; nothing is passed then
+     * @param checksum the checksum of the peer's batch
+     * @return false if a quorum shows that another batch was decided; the instance is then not skipped
      */
     boolean passNext(long checksum) {
         Slot slot = find(next);
@@ -357,7 +361,7 @@ final class VoteWindow {
             slot.clear(instance);
             ring[at] = slot;
         } else if (slot.instance != instance) {
-            // Only delivered instances can still stand here: the window is never wider than the ring.
+            // The slot can only hold an instance that was delivered, because the window is never wider than the ring.
             slot.clear(instance);
         }
         return slot;
