@@ -5,8 +5,9 @@ import io.synod.role.Effects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends submits to the chosen proposer, numbers each send, and knows for the newest of them which block it carried, so that each
- * refusal is counted for exactly the send that it answers. A refusal of an older send is not counted: its block stays uncertain.
+ * Sends submits to the chosen proposer and numbers each send. It remembers which block each recent send carried, so
+ * that a refusal is counted against exactly the send that it answers. The refusal of an older send is not counted, so
+ * the outcome of its block stays uncertain.
  */
 final class Attempts {
 
@@ -25,7 +26,7 @@ final class Attempts {
     /** Sends a block, for the first time or again. */
     void send(Block block, long nowNanos, Effects effects) {
         if (block.sends > 0 && !block.waiting && proposers.isOnItsWay(block, nowNanos)) {
-            // The link would leave this send out, so that it could never be refused.
+            // The link would drop this duplicate. No refusal could ever answer it, so it must not count as a send.
             return;
         }
         if (block.sends > 0) {
@@ -47,7 +48,10 @@ final class Attempts {
         proposers.submit(last, entries, effects);
     }
 
-    /** Returns the block of a send, once; null if there is none, or the send is forgotten or was answered already. */
+    /**
+     * Counts the refusal of a send, and returns the block that the send carried. Returns null if the send carried no
+     * block, is forgotten, or was already refused.
+     */
     @Nullable
     Block refuse(long attempt) {
         if (attempt <= last - REMEMBERED || attempt > last || attempt < 1) {

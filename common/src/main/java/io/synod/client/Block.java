@@ -3,7 +3,7 @@ package io.synod.client;
 import io.synod.protocol.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** Values of consecutive numbers, encoded once; sent, and sent again, as the same bytes. */
+/** A block of values with consecutive numbers. It is encoded once, and every send uses the same bytes. */
 final class Block {
 
     final int lane;
@@ -14,13 +14,13 @@ final class Block {
     /** The idempotency key of a block of one value; null if it has none. */
     final @Nullable ValueKey key;
 
-    /** The whole entry, as it stands in a submit; empty once it is not needed any more. */
+    /** The encoded entry, as a submit carries it; empty once the block is released. */
     Bytes entries;
 
     /** How many of the values were delivered. */
     int delivered;
 
-    /** How often it was sent. */
+    /** How often the block was sent. */
     int sends;
 
     /** How many of the sends may have reached the log: those that were not refused. */
@@ -30,16 +30,16 @@ final class Block {
     long lastAttempt;
     long lastSentNanos;
 
-    /** The id of the proposer that it was sent to last. */
+    /** The id of the proposer that the block was last sent to. */
     int proposer;
 
     /** Whether the last send was refused, so that the block waits to be sent again. */
     boolean waiting;
 
-    /** Whether it was decided already, and learners buffer it until the numbers before it are. */
+    /** Whether the block is already decided, and learners buffer it until the lower numbers are decided too. */
     boolean buffered;
 
-    /** Why the last refused send was refused. */
+    /** The reason of the latest refusal. */
     @Nullable
     RefusalReason refusal;
 
@@ -52,7 +52,7 @@ final class Block {
         this.entries = entries;
     }
 
-    /** It was sent, for the first time or again. */
+    /** Records a send of this block, the first or a repeat. */
     void onSent(long attempt, long nowNanos) {
         if (sends == 0) {
             firstAttempt = attempt;
@@ -64,7 +64,7 @@ final class Block {
         waiting = false;
     }
 
-    /** Forgets the bytes: the block is not sent any more, though its sends are remembered for a while. */
+    /** Drops the encoded bytes. The block is not sent again, but {@link Attempts} may still refer to it for a while. */
     void release() {
         entries = Bytes.EMPTY;
     }
@@ -73,12 +73,15 @@ final class Block {
         return firstNumber + count;
     }
 
-    /** Whether it is certain that it is not in the log, and never will be. */
+    /** Whether the block is certainly not in the log, and no past send can bring it there. */
     boolean isCertainlyNotSubmitted() {
         return attemptsOpen == 0 && !buffered && delivered == 0;
     }
 
-    /** Whether sending it again is of no use: its own contents were refused, by every proposer that answered. */
+    /**
+     * Whether sending the block again is useless, because every send was refused and the latest refusal was for its
+     * contents.
+     */
     boolean isRejected() {
         return refusal != null && refusal.isOfContents() && isCertainlyNotSubmitted();
     }

@@ -4,10 +4,13 @@ import io.synod.protocol.SessionId;
 import io.synod.role.Effects;
 import java.util.random.RandomGenerator;
 
-/** Sends the blocks of a lane while its session is open, and sends them again: after a refusal, a loss or a timeout. */
+/** Sends the blocks of a lane while its session is open, and resends them after a refusal, a loss or a timeout. */
 final class BlockSender {
 
-    /** How many bytes are sent again at one timeout at most; the rest is sent at the next one, or when these have arrived. */
+    /**
+     * The most bytes that are resent at one timeout. The rest is resent at a later timeout, or when these bytes have
+     * arrived.
+     */
     private static final long RESEND_BURST_BYTES = 256 << 10;
 
     private final ClientSettings settings;
@@ -19,9 +22,12 @@ final class BlockSender {
 
     /** Whether a block waits because its last send was refused. */
     private boolean refusedWait;
-    /** Whether a block may have been overtaken since this was last looked for. */
+    /** Whether a block may have been overtaken since the last check. */
     private boolean lossSuspected;
-    /** Whether any send of the session was refused for its contents; only then is a rejected block looked for. */
+    /**
+     * Whether any send of the session was refused for its contents. Only then are the blocks searched for a rejected
+     * one.
+     */
     private boolean contentsRefused;
 
     BlockSender(
@@ -52,7 +58,7 @@ final class BlockSender {
         lossSuspected |= head != null && outstanding.isOvertaken(head);
     }
 
-    /** Blocks were decided out of order: what was sent before them may be lost. */
+    /** Records that blocks were decided out of order, which suggests that earlier blocks were lost. */
     void onBuffered() {
         lossSuspected = true;
     }
@@ -71,27 +77,30 @@ final class BlockSender {
         }
     }
 
-    /** Sends nothing for a while, and less at a time if proposers are overloaded. Returns when to continue. */
+    /**
+     * Pauses sending after a refusal, and shrinks the window if the proposers are overloaded. Returns when sending may
+     * continue.
+     */
     long holdOff(RefusalReason reason, long nowNanos) {
         window.onRefused(nowNanos, resendTimeout.srttNanos(), reason == RefusalReason.OVERLOADED);
         return window.closedUntilNanos();
     }
 
-    /** Another proposer was chosen: it is sent at once what the former refused. */
+    /** Ends the pause because another proposer was chosen, so that the refused blocks go to that proposer at once. */
     void reopen() {
         window.reopen();
     }
 
-    /** Whether the contents of the oldest block were refused: the session cannot continue. */
+    /** Whether the oldest block was refused for its contents, so that the session cannot continue. */
     boolean isHeadRejected() {
         Block head = outstanding.blocks().peekFirst();
         return head != null && head.isRejected();
     }
 
     /**
-     * Sends again what should be delivered by now.
+     * Resends blocks that should have been delivered by now.
      *
-     * @param everything whether the burst may be larger than the oldest block
+     * @param everything whether to resend a burst of blocks, and not only the oldest
      */
     void resend(boolean everything, long nowNanos, Effects effects) {
         long bytesMax = everything ? RESEND_BURST_BYTES : 1;
@@ -104,7 +113,7 @@ final class BlockSender {
         }
     }
 
-    /** Sends again what later sends have overtaken. */
+    /** Resends the blocks that later sends have overtaken. */
     void resendOvertaken(long nowNanos, Effects effects) {
         if (!lossSuspected) {
             return;
@@ -117,23 +126,24 @@ final class BlockSender {
         }
     }
 
-    /** Sends again what was refused, then what waits, as far as the windows allow. */
+    /** Resends the refused blocks and then sends waiting values, as far as the windows allow. */
     void send(SessionId session, int sessionWindow, int blockBytesMax, long nowNanos, Effects effects) {
         if (!window.isOpen(nowNanos)) {
             return;
         }
         int onTheWay = refusedWait ? resendRefused(nowNanos, effects) : outstanding.sealedValues();
-        // No block may follow one whose contents were refused: it would never be delivered.
+        // Send no new block after one whose contents were refused, because the new block could never be delivered.
         if (!refusedWait && !(contentsRefused && outstanding.isAnyRejected())) {
             sendNew(session, sessionWindow, onTheWay, blockBytesMax, nowNanos, effects);
         }
     }
 
-    /** Sends again what was refused, as far as the send window allows; returns how many values are on their way then. */
+    /** Resends the refused blocks, as far as the send window allows. Returns how many values are then on their way. */
     private int resendRefused(long nowNanos, Effects effects) {
         int onTheWay = 0;
         for (Block block : outstanding.blocks()) {
-            // What learners buffer has arrived, and waits for what is refused here: it must not delay that.
+            // Buffered blocks do not count against the window. They have arrived and are waiting for the refused
+            // blocks, so they must not hold those back.
             onTheWay += block.waiting || block.buffered ? 0 : block.count - block.delivered;
         }
         refusedWait = false;
@@ -141,7 +151,8 @@ final class BlockSender {
         boolean tooLate = isTooLate(nowNanos);
         for (Block block : outstanding.blocks()) {
             if (block.waiting && !block.isRejected()) {
-                // The oldest is sent in any case: the others may have arrived, in part or whole, and wait for it.
+                // The oldest block is sent even if the window is full, because later blocks may have arrived, in part
+                // or whole, and be waiting for it.
                 boolean oldest = block == outstanding.blocks().peekFirst();
                 boolean narrow = !oldest && onTheWay > 0 && onTheWay + block.count > window.values();
                 if (narrow || tooLate && block.isCertainlyNotSubmitted()) {

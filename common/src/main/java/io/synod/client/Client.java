@@ -43,19 +43,21 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client: opens sessions, numbers values, sends them in blocks, resends them, and gives each its outcome. It has a
- * learner of its own, which shows it what is delivered. {@code docs/protocol.md}, "Sessions" and "Clients", specifies it.
+ * The client opens sessions, numbers values, sends them in blocks, resends them, and gives each value its outcome. It
+ * has a learner of its own, from which it learns what is delivered. It is specified in {@code docs/protocol.md},
+ * "Sessions" and "Clients".
  *
- * <p>A client has one or more lanes. Each has one session at a time, and its values are delivered in the order in which
- * they were submitted; between lanes there is no order. A value is named by its lane and its serial. The serials of a lane
- * count from 1 without a gap, across sessions.
+ * <p>A client has one or more <i>lanes</i>. Each lane has one session at a time, and its values are delivered in the
+ * order in which they were submitted. There is no order between lanes. A value is identified by its lane and its
+ * <i>serial</i>. The serials of a lane count from 1 without a gap, across sessions.
  *
- * <p>A client that was given nothing for {@link ClientSettings#idleNanos} leaves: it closes its sessions, and its learner
- * deregisters, so that acceptors need not send it what is decided for others. The next value brings it back.
+ * <p>A client that was given no value for {@link ClientSettings#idleNanos} leaves. It closes its sessions and its
+ * learner deregisters, so that acceptors need not send it the decisions for other clients. The next value brings it
+ * back.
  */
 public final class Client implements Role {
 
-    /** How long to wait before another learner is started, after one had to stop. */
+    /** How long to wait before a new learner is started, after the former one had to stop. */
     private static final long LEARNER_RESTART_NANOS = 1_000_000_000L;
 
     private final ClientSettings settings;
@@ -76,14 +78,17 @@ public final class Client implements Role {
     private long learnerRestartNanos = Long.MAX_VALUE;
     private boolean away;
     private boolean follows;
-    /** Whether a lane without a session opens one: not for reads alone. */
+    /**
+     * Whether a lane without a session opens one. It is false after the client has left, until the next value, because
+     * reads need no session.
+     */
     private boolean submits = true;
     private long usedNanos;
 
     /**
      * Makes a client that is not started.
      *
-     * @param random draws the nonces of sessions, and waits
+     * @param random draws the nonces of sessions and the random waits
      */
     public Client(ClientSettings settings, RandomGenerator random) {
         this(settings, random, new ClientRules());
@@ -139,8 +144,9 @@ public final class Client implements Role {
     }
 
     /**
-     * Says whether the log is followed: whether everything that is decided from {@link #next} on is handed out as {@link Decided}, until {@link
-     * LearnerStarted} says where it continues. A client that is followed does not leave.
+     * Sets whether the application follows the log. If it does, every instance from {@link #next} on is output as
+     * {@link Decided}. If the learner has to restart, {@link LearnerStarted} says where the output continues. A client
+     * whose application follows the log does not leave.
      */
     public void follow(boolean followed) {
         follows = followed;
@@ -168,8 +174,9 @@ public final class Client implements Role {
     }
 
     /**
-     * Takes a value with an idempotency key. It is sent at the end of the round. If a value was delivered under its key, and the key is
-     * not forgotten, its outcome is that one's, or a refusal if that is another value.
+     * Takes a value with an idempotency key, and sends it at the end of the round. If the log still remembers a value
+     * that was delivered under this key, the outcome is the position of that value, or a refusal if the two values
+     * differ.
      *
      * @param lane the lane, from 0
      * @param value the value; not to be changed afterwards
@@ -195,8 +202,8 @@ public final class Client implements Role {
     }
 
     /**
-     * Asks for a read that must see all that was delivered anywhere before now. {@link ReadPoint} follows with the number returned; never, if
-     * the client's learner has to stop before.
+     * Starts a read that must see everything delivered anywhere before now. A {@link ReadPoint} with the returned
+     * number follows, unless the client's learner has to stop first.
      */
     public long askReadPoint(long nowNanos) {
         use(nowNanos);
@@ -322,7 +329,7 @@ public final class Client implements Role {
 
     private void restartLearner(long nowNanos) {
         learnerRestartNanos = Long.MAX_VALUE;
-        // No proposer was asked anything meanwhile, so none is silent.
+        // The client has sent nothing while it had no learner, so that time must not count as the proposer's silence.
         proposers.onAnswer(nowNanos);
         learner = newLearner();
         if (memberships != null) {
@@ -357,7 +364,7 @@ public final class Client implements Role {
         }
     }
 
-    /** Passes the learner's messages on, and acts on what it shows. */
+    /** Passes on the learner's messages, and handles its outputs. */
     private void takeFromLearner(long nowNanos, Effects effects) {
         if (learnerEffects.isEmpty()) {
             return;
@@ -409,7 +416,8 @@ public final class Client implements Role {
             Lane lane = bySession.get(run.session());
             if (lane != null
                     && !lane.onDelivered(run, delivered.instance(), learner.logId(), nowNanos, effects)) {
-                // A proposer refused what it had taken, so nothing is certain about this session any more.
+                // The log has values that a proposer claimed to have refused, so nothing about this session is certain
+                // any more.
                 abandon(lane, run.session(), effects);
             }
         }
@@ -452,7 +460,10 @@ public final class Client implements Role {
         lane.onEnded(false, effects);
     }
 
-    /** Without its learner the client sees nothing: it begins again at the present. */
+    /**
+     * Gives up all sessions, because without a learner the client cannot see their outcomes. A new learner later begins
+     * at the present.
+     */
     private void onLearnerStopped(long nowNanos, Effects effects) {
         learnerStarted = false;
         learnerRestartNanos = nowNanos + LEARNER_RESTART_NANOS;

@@ -4,9 +4,9 @@ import io.synod.protocol.SessionId;
 import io.synod.role.Output;
 
 /**
- * What becomes of submitted values, as ranges of serials. Each serial gets exactly one of {@link Decided}, {@link Refused}
- * and {@link Unknown}, and those of a lane get theirs in the order of the serials, except for values with an idempotency key,
- * which get theirs when it is known.
+ * The outcomes of submitted values, for ranges of serials. Each serial gets exactly one of {@link Decided},
+ * {@link Refused} and {@link Unknown}. Within a lane, outcomes come in the order of the serials. The exception is a
+ * value with an idempotency key, whose outcome comes whenever it is known.
  */
 public sealed interface ClientOutput extends Output {
 
@@ -14,15 +14,15 @@ public sealed interface ClientOutput extends Output {
     int lane();
 
     /**
-     * Values were decided and delivered, one after the other in one instance. All of them were taken by one submit call. A value
-     * with an idempotency key may have been submitted and delivered before; then that is where it stands.
+     * Values of one submit call were decided, and delivered consecutively in one instance. A value with an idempotency
+     * key may have been submitted and delivered before, and the outcome then gives that earlier position.
      *
      * @param lane the lane
      * @param firstSerial the serial of the first value
      * @param count how many values, 1 or more
      * @param instance the instance that delivered them
-     * @param firstIndex the first value's index among the deliveries of that instance, from 0; the next follow it. Below 0
-     *     if values of others stand before it and no learner said how many
+     * @param firstIndex the first value's index among the deliveries of that instance, from 0; the other values follow
+     *     it. It is below 0 if other clients' values precede it and no learner said how many
      * @param latencyNanos from the submit call to now, in nanoseconds
      */
     record Decided(int lane, long firstSerial, int count, long instance, int firstIndex, long latencyNanos)
@@ -47,12 +47,12 @@ public sealed interface ClientOutput extends Output {
      * @param firstSerial the serial of the first value
      * @param count how many values, 1 or more
      * @param session the session that they were sent in
-     * @param firstNumber the number of the first value in that session; the next follow it
+     * @param firstNumber the number of the first value in that session; the other values follow it
      */
     record Unknown(int lane, long firstSerial, int count, SessionId session, long firstNumber)
             implements ClientOutput {}
 
-    /** A session was opened: from now on what the lane is given is sent. */
+    /** A session was opened, so the lane's values are sent from now on. */
     record SessionOpened(int lane, SessionId session) implements ClientOutput {}
 
     /** A session has ended, or was given up; the lane opens another by itself. */

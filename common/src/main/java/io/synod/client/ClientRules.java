@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 class ClientRules {
 
     /**
-     * Returns why values that were not delivered are refused; null if their outcome is unknown. Only what is certain is a refusal:
-     * all else may be decided yet (rule S8).
+     * Returns why undelivered values are refused; null if their outcome is unknown. Values are refused only if it is
+     * certain that they are never delivered, because any other value may still be decided (rule S8).
      *
      * @param certain why they are certainly never delivered; null if they may be
      */
@@ -17,9 +17,10 @@ class ClientRules {
     }
 
     /**
-     * Returns the instance in which the value of an idempotency key stands: where it was delivered, which may be long before (rule S9).
+     * Returns the instance to report for a value with an idempotency key. It is the instance in which the key's value
+     * was first delivered, which may be much earlier (rule S9).
      *
-     * @param turn the instance in which the turn of the value came that was submitted now
+     * @param turn the instance in which the newly submitted value had its turn in its session
      */
     long instanceOfKey(long deliveredAt, long turn) {
         return deliveredAt;

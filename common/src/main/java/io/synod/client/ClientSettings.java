@@ -22,11 +22,12 @@ import io.synod.role.SettingRange;
  * @param blockBytesMax how long a block of several values may be, so that a submit fits into a datagram; links allow
  *     {@linkplain io.synod.role.Links#batchBytes more}
  * @param valueBytesMax how long a value may be
- * @param deadlineNanos how long a value waits for its outcome at most; {@link Long#MAX_VALUE} for never
+ * @param deadlineNanos how long a value waits for its outcome at most; {@link Long#MAX_VALUE} for no limit
  * @param idleNanos after how long without a value the client leaves; {@link Long#MAX_VALUE} for never
  * @param resendNanosMin the shortest time before something is sent again
  * @param resendNanosMax the longest time before something is sent again
- * @param locates whether learners are asked for an index that the client cannot know; the outcome waits for their answer
+ * @param locates whether configured learners are asked for an index that the client cannot know; the outcome waits for
+ *     their answer
  * @param leaderTimeoutNanos after how long without a leader's heartbeat the proposers elect another
  */
 public record ClientSettings(
@@ -47,7 +48,7 @@ public record ClientSettings(
         boolean locates,
         long leaderTimeoutNanos) {
 
-    /** What a datagram needs at most beside the block of a submit: header, framing, checksum, and room to spare. */
+    /** The most bytes that a datagram needs in addition to a block: header, framing, checksum, and room to spare. */
     public static final int DATAGRAM_OVERHEAD_BYTES = 256;
 
     private static final long MILLIS = 1_000_000L;
@@ -68,7 +69,10 @@ public record ClientSettings(
         SettingRange.requireBetween("leaderTimeoutNanos", leaderTimeoutNanos, 1, Long.MAX_VALUE / 8);
     }
 
-    /** One session, a window of 8,192 values, a deadline of 10 s, never idle, resending after 20 ms to 1 s. */
+    /**
+     * Returns the defaults: one session, a window of 8,192 values, a deadline of 10 s, no leaving when idle, and
+     * resends after 20 ms to 1 s.
+     */
     public static ClientSettings of(ClusterLayout layout, Quorums quorums) {
         return new ClientSettings(
                 layout,
@@ -123,7 +127,7 @@ public record ClientSettings(
                 leaderTimeoutNanos);
     }
 
-    /** Blocks of several values as long as a datagram of this size carries. */
+    /** Limits blocks of several values to what fits into a datagram of this size. */
     public ClientSettings withDatagramBytesMax(int value) {
         return new ClientSettings(layout, learner, proposer, lanes, window, windowBytes, queueValuesMax, queueBytesMax,
                 Math.max(64, value - DATAGRAM_OVERHEAD_BYTES), valueBytesMax, deadlineNanos, idleNanos, resendNanosMin,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param away whether it has left because it had nothing to do; the next value brings it back
  * @param proposer the id of the proposer it sends to
- * @param leader the id of the proposer that leads, as far as it knows; -1 if it does not
+ * @param leader the id of the proposer that leads, as far as the client knows; -1 if it knows none
  * @param roundTripNanos the smoothed time from a send to its delivery, in nanoseconds; 0 if not measured yet
  * @param resendNanos after how long it sends again, in nanoseconds
  * @param lanes the sessions

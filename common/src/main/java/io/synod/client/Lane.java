@@ -14,8 +14,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the client's sessions at a time, and the values submitted through it. {@link OutstandingValues} keeps the values,
- * {@link BlockSender} sends them.
+ * An ordered sequence of a client's values, which uses one session at a time. {@link OutstandingValues} keeps the
+ * values, and {@link BlockSender} sends them.
  *
  * <pre>
  *   IDLE --begin--> OPENING --opened--> OPEN --its own contents refused--> CLOSING
@@ -27,12 +27,15 @@ final class Lane {
 
     /** The state of the lane's session. */
     enum State {
-        /** No session, and none asked for. */
+        /** The lane has no session, and has not asked for one. */
         IDLE,
         /** An opening entry was sent. */
         OPENING,
         OPEN,
-        /** The session cannot continue; a closing entry was sent, so that it becomes certain what it delivered. */
+        /**
+         * The session cannot continue. A closing entry was sent, after which it is certain which of its values were
+         * delivered.
+         */
         CLOSING
     }
 
@@ -146,7 +149,7 @@ final class Lane {
     /**
      * The session has ended.
      *
-     * @param certain whether it is certain that nothing further of it is delivered
+     * @param certain whether it is certain that no further value of the session is delivered
      */
     void onEnded(boolean certain, Effects effects) {
         boolean hadSession = state == State.OPEN || state == State.CLOSING;
@@ -166,7 +169,9 @@ final class Lane {
         sender.reset();
     }
 
-    /** Returns false if the log and this lane do not agree about the session any more. */
+    /**
+     * Gives delivered values their outcomes. Returns false if the log and this lane no longer agree about the session.
+     */
     boolean onDelivered(Run run, long instance, LogId logId, long nowNanos, Effects effects) {
         Locator.Question question = ask(run, instance, logId, nowNanos);
         OutstandingValues.Place place = new OutstandingValues.Place(session, instance, run.firstIndex(), question);
@@ -180,7 +185,10 @@ final class Lane {
         return true;
     }
 
-    /** Asks what the learner inside the client cannot know of a run, if there is anything. */
+    /**
+     * Asks a configured learner for a run's index, or for the value of its key, which the client's learner cannot know.
+     * Returns null if there is nothing to ask.
+     */
     private Locator.@Nullable Question ask(Run run, long instance, LogId logId, long nowNanos) {
         ValueKey key = outstanding.nextKey();
         if (key != null) {
@@ -192,7 +200,10 @@ final class Lane {
                 : null;
     }
 
-    /** Until when the next outcome waits for an answer: its deadline, or a short time if that is near. */
+    /**
+     * Returns until when the next outcome waits for a learner's answer: the value's deadline, but at least
+     * {@link Locator#GIVE_UP_NANOS} from now.
+     */
     private long giveUpNanos(long nowNanos) {
         return settings.deadlineNanos() == Long.MAX_VALUE
                 ? Long.MAX_VALUE
@@ -201,7 +212,7 @@ final class Lane {
                         Math.min(nowNanos, outstanding.oldestNanos()) + settings.deadlineNanos());
     }
 
-    /** Values were decided, and learners buffer them until the numbers before them are. */
+    /** Records that values were decided, and that learners buffer them until the lower numbers are decided too. */
     void onBuffered(long firstNumber, int count, long nowNanos) {
         if (outstanding.buffer(firstNumber, count, nowNanos)) {
             sender.onBuffered();
@@ -251,7 +262,10 @@ final class Lane {
         }
     }
 
-    /** The time for the oldest block begins only when its link has brought it to the proposer. */
+    /**
+     * Postpones the timer, because the oldest block's timeout begins only when the link has brought the block to the
+     * proposer.
+     */
     private void waitForLink(long nowNanos) {
         Block head = outstanding.blocks().peekFirst();
         if (state == State.OPEN && head != null && !head.waiting && timer.isDue(nowNanos)) {
@@ -277,8 +291,9 @@ final class Lane {
     }
 
     /**
-     * Sends again what should be delivered by now. At most timeouts that is only the oldest block: if only that was lost, no more is
-     * needed, and if more was lost, that shows when it is delivered. At some, and to a proposer newly chosen, it is everything.
+     * Resends the blocks that should have been delivered by now. Most timeouts resend only the oldest block. That is
+     * enough if only that block was lost, and otherwise its delivery reveals the other losses. Some timeouts, and a
+     * change of proposer, resend all blocks.
      */
     private void onTimeout(boolean timedOut, boolean moved, long nowNanos, Effects effects) {
         if (!timedOut) {
@@ -337,7 +352,7 @@ final class Lane {
                 sender.windowValues());
     }
 
-    /** The client stops: a session with nothing outstanding is closed, so that it does not have to expire. */
+    /** Stops the lane. A session with nothing outstanding is closed, so that it does not have to expire. */
     void onStop(Effects effects) {
         outstanding.outcomes().releaseAll(effects);
         if (state == State.OPEN && outstanding.isEmpty()) {
@@ -350,7 +365,7 @@ final class Lane {
         return state == State.OPEN && outstanding.isEmpty() && outstanding.outcomes().isEmpty();
     }
 
-    /** The client leaves, idle: the session is closed, and the next one is opened when the client is back. */
+    /** Closes the session because the idle client leaves. The next session is opened when the client is back. */
     void leave(Effects effects) {
         onStop(effects);
         outstanding.endSession(session, true, effects);

@@ -16,9 +16,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks configured learners what the learner inside this client cannot know: at which index a run stands, and which value an
- * idempotency key stands for. Each question is repeated after a growing wait, and for a bounded time. Without an answer it stays
- * unknown.
+ * Asks configured learners what the learner inside this client cannot know: the index of a run, and the value that was
+ * delivered under an idempotency key. Each question is repeated after growing waits, for a bounded time. If no answer
+ * comes, the result is unknown.
  */
 final class Locator {
 
@@ -37,7 +37,7 @@ final class Locator {
      */
     record Delivery(long instance, int index, Digest value) {}
 
-    /** The place of a delivered run of values, or what its key stands for. */
+    /** A question about the index of a delivered run, or about the value that was delivered under a key. */
     static final class Question {
         private final LogId logId;
         private final Message message;
@@ -77,23 +77,25 @@ final class Locator {
     private record Key(long instance, SessionId session, long number) {}
 
     private List<NodeId> learners;
-    /** Oldest first. */
+    /** The unanswered questions, oldest first. */
     private final LinkedHashMap<Key, Question> open = new LinkedHashMap<>();
     private int learner;
     private long nextNanos = NEVER;
 
-    /** Asks other learners from now on. */
+    /** Replaces the learners that are asked. */
     void use(List<NodeId> newLearners) {
         learners = newLearners;
         learner = 0;
     }
 
-    /** @param learners the learners to ask; none to leave all questions unknown */
+    /**
+     * @param learners the learners to ask; if the list is empty, the result of every question is unknown
+     */
     Locator(List<NodeId> learners) {
         this.learners = learners;
     }
 
-    /** Asks where a run stands among the deliveries of its instance. */
+    /** Asks for the index of a run among the deliveries of its instance. */
     Question ask(LogId logId, long instance, SessionId session, long firstNumber, long nowNanos) {
         return ask(
                 new Key(instance, session, firstNumber),
@@ -101,7 +103,10 @@ final class Locator {
                         nowNanos + GIVE_UP_NANOS));
     }
 
-    /** Asks which value the key of a value stands for whose turn has come, until {@code giveUpNanos}. */
+    /**
+     * Asks, until {@code giveUpNanos}, which value was delivered under a key. It is called when a value with that key
+     * has had its turn in its session.
+     */
     Question askKey(
             LogId logId, long instance, SessionId session, long number, Digest key, long nowNanos, long giveUpNanos) {
         return ask(
@@ -137,7 +142,7 @@ final class Locator {
         }
     }
 
-    /** Gives up what was asked of other logs than the present one: nobody answers for them any more. */
+    /** Gives up the questions about logs other than the present one, because no learner answers those any more. */
     void useLog(LogId present) {
         open.values().removeIf(question -> {
             question.answered |= !question.logId.equals(present);
@@ -145,7 +150,7 @@ final class Locator {
         });
     }
 
-    /** Asks, asks again, and gives up. */
+    /** Sends the questions that are due, and gives up those whose time is over. */
     void onRound(long nowNanos, Effects effects) {
         if (nowNanos < nextNanos) {
             return;

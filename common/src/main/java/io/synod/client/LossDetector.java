@@ -1,8 +1,9 @@
 package io.synod.client;
 
 /**
- * Finds blocks that were lost, without waiting for a timeout: if what was sent later is decided already, a block was
- * overtaken (the idea of RACK, RFC 8985, with numbers of sends instead of times). It also measures the round trip.
+ * Finds lost blocks without waiting for a timeout. A block is <i>overtaken</i>, and taken as lost, if a block that was
+ * sent later is already decided. This is the idea of RACK (RFC 8985), with send numbers instead of times. The detector
+ * also measures the round trip.
  */
 final class LossDetector {
 
@@ -13,13 +14,14 @@ final class LossDetector {
         this.resendTimeout = resendTimeout;
     }
 
-    /** The block was seen decided, for the first time. */
+    /** Records that a block was seen to be decided for the first time. */
     void onDecided(Block block, long nowNanos) {
         long elapsedNanos = nowNanos - block.lastSentNanos;
         if (block.sends == 1) {
             resendTimeout.onSample(elapsedNanos);
         }
-        // Nobody can tell which of several sends was decided; if the last is too recent for a round trip, it was an earlier one.
+        // It is unknown which of several sends was decided. If the last send is too recent for a round trip, it was an
+        // earlier one.
         boolean wasLast = block.sends == 1 || elapsedNanos >= resendTimeout.srttNanos() / 2;
         newestDecided = Math.max(newestDecided, wasLast ? block.lastAttempt : block.firstAttempt);
     }

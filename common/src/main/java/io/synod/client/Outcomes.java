@@ -6,9 +6,10 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands out the outcomes of a lane in the order of the serials, and counts them. One whose index is still asked for is
- * deferred, and those behind it with it; {@link Locator} bounds for how long. A value with an idempotency key may be delivered
- * elsewhere in the log, so its outcome is what a learner answers; until then others do not wait for it.
+ * Outputs the outcomes of a lane in the order of the serials, and counts them. An outcome whose index is still being
+ * asked for is deferred, and so are all outcomes after it. {@link Locator} bounds that wait. A value with an
+ * idempotency key may have been delivered elsewhere in the log, so its outcome depends on a learner's answer. Other
+ * outcomes do not wait for that answer.
  */
 final class Outcomes {
 
@@ -39,7 +40,7 @@ final class Outcomes {
     /**
      * Gives an outcome as soon as its index is known, or known to stay unknown.
      *
-     * @param offset how far the outcome's first value is behind the one that is asked for
+     * @param offset how many places the outcome's first value comes after the value whose index was asked for
      */
     void giveLocated(ClientOutput.Decided outcome, Locator.Question question, int offset, Effects effects) {
         deferred.addLast(new Deferred(outcome, question, offset));
@@ -47,10 +48,10 @@ final class Outcomes {
     }
 
     /**
-     * Gives the outcome of a value with a key as soon as it is known what its key stands for.
+     * Gives the outcome of a value with a key as soon as it is known which value was delivered under the key.
      *
-     * @param outcome if it is for the value itself, delivered in its turn
-     * @param unknown if no learner answers
+     * @param outcome the outcome if the value was delivered in its own turn
+     * @param unknown the outcome if no learner answers
      */
     void giveKeyed(
             ClientOutput.Decided outcome,
@@ -62,7 +63,7 @@ final class Outcomes {
         release(effects);
     }
 
-    /** Gives what need not be deferred any more. */
+    /** Gives the deferred outcomes whose questions are answered. */
     void release(Effects effects) {
         for (Deferred first = deferred.peekFirst(); first != null; first = deferred.peekFirst()) {
             if (first.question != null && !first.question.isAnswered()) {
@@ -80,7 +81,7 @@ final class Outcomes {
         }
     }
 
-    /** Gives all outcomes with what is known: no answer will come any more. */
+    /** Gives all deferred outcomes with what is known so far, because no more answers will come. */
     void releaseAll(Effects effects) {
         for (Deferred next = deferred.pollFirst(); next != null; next = deferred.pollFirst()) {
             output(located(next), effects);
@@ -113,8 +114,9 @@ final class Outcomes {
     }
 
     /**
-     * If the value of the key was delivered before this value's turn, or in the same instance, the key stood for it when the turn came.
-     * If it was delivered later, the key was forgotten in between, and what became of this value is unknown.
+     * Derives the outcome of a value with a key from the learner's answer. If the key's value was delivered before this
+     * value's turn, or in the same instance, the key was remembered with that value when the turn came. If it was
+     * delivered later, the key was forgotten in between, and this value's outcome is unknown.
      */
     private ClientOutput judged(Keyed keyed) {
         ClientOutput.Decided outcome = keyed.outcome;

@@ -9,21 +9,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of one lane that have no outcome yet: those that wait, and those sealed in blocks under numbers of the session.
- * Serials continue over all sessions of the lane, numbers begin at 1 in each. Outcomes are given in the order of the
- * serials, so that the serials without an outcome are always the last.
+ * The values of one lane that have no outcome yet. A value first waits, and is then <i>sealed</i>: it is encoded into a
+ * block and gets its number in the session. Serials continue across the lane's sessions, while numbers begin at 1 in
+ * each session. Outcomes are given in the order of the serials, so the serials without an outcome are always the
+ * highest ones.
  */
 final class OutstandingValues {
 
     private static final int BYTES_EXPECTED = 1 << 16;
 
     /**
-     * Where a delivered run stands.
+     * The position of a delivered run.
      *
      * @param session its session
      * @param instance the instance in which its turn came
      * @param firstIndex the index of its first value; below 0 if it is not known
-     * @param question what is asked about it; null if it is known
+     * @param question the question that a configured learner was asked about the run; null if there was nothing to ask
      */
     record Place(SessionId session, long instance, int firstIndex, Locator.@Nullable Question question) {}
 
@@ -34,9 +35,12 @@ final class OutstandingValues {
     private final EntryWriter writer = new EntryWriter(BYTES_EXPECTED);
     /** All submit calls with a value that has no outcome, oldest first. */
     private final ArrayDeque<Submission> submissions = new ArrayDeque<>();
-    /** Those of them with a value that stands in no block, oldest first. */
+    /** The submit calls with a value that is not in a block yet, oldest first. */
     private final ArrayDeque<Submission> waiting = new ArrayDeque<>();
-    /** By number; also those whose values are already called unknown, since later numbers cannot be delivered without them. */
+    /**
+     * The blocks, by number. Blocks whose outcome was already reported as unknown stay here, because later numbers
+     * cannot be delivered without them.
+     */
     private final ArrayDeque<Block> blocks = new ArrayDeque<>();
 
     private final Outcomes outcomes;
@@ -83,7 +87,7 @@ final class OutstandingValues {
         return waitingBytes;
     }
 
-    /** How many values stand in blocks and are not delivered. */
+    /** How many values are in blocks and not delivered. */
     int sealedValues() {
         return sealedValues;
     }
@@ -113,8 +117,9 @@ final class OutstandingValues {
     }
 
     /**
-     * Encodes waiting values, of which there must be one, into a block: at least one, at most {@code valuesMax}, and no more
-     * than fit into {@code bytesMax}, unless it is a single one. A value with a key is always a single one.
+     * Encodes waiting values into a block; at least one value must be waiting. The block has between one and
+     * {@code valuesMax} values, and fits into {@code bytesMax} unless it has a single value. A value with a key always
+     * gets a block of its own.
      */
     Block seal(SessionId session, int valuesMax, long bytesMax) {
         Submission submission = waiting.getFirst();
@@ -168,8 +173,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Values of the session were delivered. Returns false if they are not the next that this client sealed: then the log has more of the
-     * session than it sent.
+     * Gives delivered values their outcomes. Returns false if they are not the next values that this client sealed,
+     * which means that the log has more values of the session than the client sent.
      */
     boolean deliver(long firstNumber, int count, Place place, long nowNanos, Effects effects) {
         int done = 0;
@@ -198,9 +203,9 @@ final class OutstandingValues {
     }
 
     /**
-     * Values were decided, and learners buffer them until the numbers before them are.
+     * Records that values were decided, and that learners buffer them until the lower numbers are decided too.
      *
-     * @return whether a block is among them that was not known to be decided
+     * @return whether they include a block that was not yet known to be decided
      */
     boolean buffer(long firstNumber, int count, long nowNanos) {
         boolean any = false;
@@ -215,12 +220,14 @@ final class OutstandingValues {
         return any;
     }
 
-    /** Whether a block was lost, as what was sent later shows. */
+    /** Whether a block counts as lost, because a block that was sent later is already decided. */
     boolean isOvertaken(Block block) {
         return lossDetector.isOvertaken(block);
     }
 
-    /** Gives delivered values their outcome, as many as share a submit call; returns how many. */
+    /**
+     * Gives their outcome to the next delivered values that belong to one submit call, and returns how many they are.
+     */
     private int complete(Block block, int most, Place place, int offset, long nowNanos, Effects effects) {
         Submission submission = submissions.peekFirst();
         long serial = block.firstSerial + block.delivered;
@@ -278,8 +285,9 @@ final class OutstandingValues {
     }
 
     /**
-     * Refuses all that stands in blocks, when it is certain that no send of any of it reached the log, and gives its numbers to the next
-     * values. That includes values whose deadline has not passed: it is certain for them too.
+     * Refuses all values in blocks, and reuses their numbers for the next values. It is called only when it is certain
+     * that no send of any block reached the log. That certainty also covers the values whose deadline has not passed,
+     * so they are refused too.
      */
     private void withdraw(SessionId session, Effects effects) {
         nextNumber = blocks.getFirst().firstNumber;
@@ -290,7 +298,10 @@ final class OutstandingValues {
         clearBlocks();
     }
 
-    /** The session ended: nothing more of it is delivered if {@code certain}, otherwise what was sent is unknown. */
+    /**
+     * Settles all blocks because the session has ended. If it is {@code certain} that nothing more is delivered, their
+     * values are refused. Otherwise the outcome of values that may have reached the log is unknown.
+     */
     void endSession(SessionId session, boolean certain, Effects effects) {
         for (Block block : blocks) {
             @Nullable RefusalReason reason = null;
@@ -312,7 +323,10 @@ final class OutstandingValues {
         sealedBytes = 0;
     }
 
-    /** Gives those values of a block that have no outcome, and a serial below {@code endSerial}, theirs: refused or unknown. */
+    /**
+     * Gives the outcome refused or unknown to those values of a block that have no outcome yet and a serial below
+     * {@code endSerial}.
+     */
     private void settle(
             Block block, long endSerial, @Nullable RefusalReason reason, SessionId session, Effects effects) {
         long first = Math.max(block.firstSerial + block.delivered, oldestSerial());
@@ -331,7 +345,10 @@ final class OutstandingValues {
         advance(count);
     }
 
-    /** Refuses the values that stand in no block and have a serial below {@code endSerial}, which ends a submit call. */
+    /**
+     * Refuses the values that are not in a block and have a serial below {@code endSerial}, which must be the end of a
+     * submit call.
+     */
     private void refuseWaiting(long endSerial, Effects effects) {
         Submission submission = waiting.peekFirst();
         while (submission != null && submission.firstSerial < endSerial) {

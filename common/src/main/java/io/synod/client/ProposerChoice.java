@@ -15,9 +15,10 @@ import io.synod.role.Links;
 import java.util.Arrays;
 
 /**
- * Which proposer the client sends to. It follows the leader that the proposers' hints and the acceptors' beacons name, and chooses
- * another when the chosen one is silent. One that was silent is avoided for a while, since it may lead and still be out of this
- * client's reach, unless it is elected again.
+ * Chooses the proposer that the client sends to. It follows the leader that the proposers' hints and the acceptors'
+ * beacons name, and chooses another proposer when the chosen one is silent. A silent proposer is then avoided for a
+ * while, because it may be the leader and yet be out of this client's reach. A new election of that proposer overrides
+ * this.
  */
 final class ProposerChoice {
 
@@ -37,8 +38,8 @@ final class ProposerChoice {
 
     /**
      * @param first the id of the proposer to begin with
-     * @param leaderTimeoutNanos a leader that has been silent towards an acceptor for so long does not lead any more; a proposer that
-     *     is silent towards the client for half of it is left for another
+     * @param leaderTimeoutNanos a leader that an acceptor has not heard for this long no longer counts as the leader.
+     *     The client changes to another proposer after a silence of at least half this time
      */
     ProposerChoice(ClusterLayout layout, int first, long leaderTimeoutNanos) {
         this.layout = layout;
@@ -66,13 +67,14 @@ final class ProposerChoice {
     }
 
     /**
-     * Returns until when a block is not to be sent again, because a link has carried it; no later than now if that is over,
-     * or links are not used.
+     * Returns until when a block must not be resent, because a link has been carrying it. The result is now or earlier
+     * if that wait is over, or if links are not used.
      *
      * @param bytes how many bytes the lane has sent that are not delivered
      */
     long heldUntilNanos(LinkWait wait, Block block, long answerNanos, long bytes, long nowNanos) {
-        // The leader may have a single line to all acceptors, and one of these passes the batch on.
+        // The bytes must travel from the leader to each acceptor, perhaps over one network line, and then from one
+        // acceptor to the client.
         long onward = bytes * (layout.acceptors() + 1);
         return links.areUsed() ? wait.dueNanos(links.to(node()), block.lastSentNanos, answerNanos, onward, nowNanos)
                 : nowNanos;
@@ -83,7 +85,7 @@ final class ProposerChoice {
         return block.proposer == current && links.to(node()).carries(block.lastSentNanos, nowNanos);
     }
 
-    /** Chooses among other proposers from now on. */
+    /** Chooses among the proposers of a new membership from now on. */
     void use(ClusterLayout members) {
         layout = members;
         if (!isProposer(current)) {
@@ -100,7 +102,7 @@ final class ProposerChoice {
         return id;
     }
 
-    /** Names the log that the client's sessions are of. */
+    /** Sets the log that the client's sessions belong to. */
     void useLog(LogId newLogId) {
         logId = newLogId;
     }
@@ -119,17 +121,23 @@ final class ProposerChoice {
         return leader;
     }
 
-    /** Counts the changes of proposer, and the new leaderships of the chosen one: after each, what was sent must be sent again. */
+    /**
+     * Counts the changes of proposer, and the new leaderships of the chosen proposer. After each of them, the
+     * outstanding blocks must be resent.
+     */
     long moves() {
         return moves;
     }
 
-    /** The chosen one answered, or something of this client's was delivered. */
+    /** Records that the chosen proposer answered, or that a value of this client was delivered. */
     void onAnswer(long nowNanos) {
         answeredNanos = nowNanos;
     }
 
-    /** The proposer forwarded a submit to the leader: that need not be sent again, and later ones are sent to the leader. */
+    /**
+     * Handles a hint from a proposer that forwarded a submit to the leader. That submit need not be resent, and later
+     * submits go to the leader.
+     */
     void onHint(int from, int leaderId, long nowNanos) {
         if (!isProposer(leaderId)) {
             return;
@@ -142,8 +150,8 @@ final class ProposerChoice {
     }
 
     /**
-     * A proposer refused a submit. What was refused is sent to the leader that it named; if it knows none, to the next proposer,
-     * after the wait that follows each refusal.
+     * Handles a refused submit. After the pause that follows each refusal, the submit goes to the leader that the
+     * proposer named, or to the next proposer if there is no leader.
      */
     void onRefused(int from, SubmitRefused.Reason reason, int leaderId, long nowNanos) {
         if (from != current) {
@@ -158,7 +166,7 @@ final class ProposerChoice {
         }
     }
 
-    /** An acceptor says which leader it follows, and for how long that has been silent. */
+    /** Handles a beacon, in which an acceptor says which leader it heard last and how long ago. */
     void onBeacon(AcceptorBeacon beacon, long nowNanos) {
         Ballot ballot = beacon.leader();
         if (beacon.leaderSilentMicros() < 0
@@ -170,7 +178,9 @@ final class ProposerChoice {
         boolean first = leaderBallot.equals(Ballot.NONE);
         leaderBallot = ballot;
         leader = ballot.proposerId();
-        // A new leader that was silent did not lead yet, so it is not avoided; and it has forgotten what it had before it led.
+        // A new leader is chosen even if it was silent before, because it did not lead then. Even if it is already the
+        // chosen proposer, the client resends, because the proposer has forgotten what it received before this
+        // leadership.
         if (leader != current || !first) {
             moveTo(leader, nowNanos);
         }

@@ -7,21 +7,21 @@ import io.synod.protocol.message.SubmitRefused;
  * not in the log and never will be. The library, the command line, HTTP and the WebSocket each translate this one type for their users.
  */
 public enum RefusalReason {
-    /** The proposers, or the acceptors behind them, had no room until the deadline. */
+    /** The proposers or the acceptors had no room before the value's deadline. */
     OVERLOADED,
-    /** There was no leader until the deadline. */
+    /** There was no leader before the value's deadline. */
     NO_LEADER,
     /** The value exceeds the largest size that the client or the proposers allow. */
     TOO_LARGE,
     /** The proposers did not understand the value's entry. */
     MALFORMED,
-    /** It was not sent until the deadline: no session was open, or the window was full. */
+    /** The value was not sent before its deadline, because no session was open or the window was full. */
     NOT_SENT,
     /** Its session ended in the log first: the value may be in the log, but no learner delivers it. */
     SESSION_ENDED,
     /** Its idempotency key is remembered with another value. */
     KEY_OF_ANOTHER_VALUE,
-    /** It is an append of which a condition failed, or a consumer could not be moved. */
+    /** The value is an append, and one of its conditions failed or one of its consumers could not be moved. */
     CONFLICT,
 
     /** Too many values waited at the client, which did not take this one. */

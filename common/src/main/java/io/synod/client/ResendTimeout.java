@@ -2,7 +2,10 @@ package io.synod.client;
 
 import io.synod.role.RoundTripEstimator;
 
-/** How long to wait before sending again: it follows the measured times between a send and its delivery, within two bounds. */
+/**
+ * Computes how long to wait before a resend. The wait follows the measured time from a send to its delivery, between a
+ * lower and an upper bound.
+ */
 final class ResendTimeout {
 
     private static final int DOUBLINGS_MAX = 20;
@@ -18,7 +21,7 @@ final class ResendTimeout {
         this.nanosMax = nanosMax;
     }
 
-    /** What was sent once was delivered after this time. */
+    /** Records how long a block that was sent only once took to be delivered. */
     void onSample(long rttNanos) {
         roundTrip.onSample(rttNanos);
     }
@@ -29,12 +32,13 @@ final class ResendTimeout {
     }
 
     /**
-     * How long to wait before sending again, after {@code timeouts} timeouts in a row. Silence is taken for loss at first, since a proposer that is
-     * overloaded says so: after the first timeout the waits are short. Only when silence has lasted for seconds do they double, up to the
-     * upper bound.
+     * Returns how long to wait before a resend, after {@code timeouts} timeouts in a row. An overloaded proposer says
+     * that it is overloaded, so silence is taken for loss at first, and the waits after the first timeout are short.
+     * Only when the silence has lasted for seconds do the waits double, up to the upper bound.
      */
     long nanosAfter(int timeouts) {
-        // Before anything was measured the first send may meet a challenge, a cold start or a far network.
+        // Wait longer until the first measurement: the first send may meet a challenge, a cold start or a distant
+        // network.
         long rto = roundTrip.isMeasured() ? roundTrip.rtoNanos() : 4 * nanosMin;
         long bounded = Math.clamp(rto, nanosMin, nanosMax);
         if (timeouts > 0 && timeouts <= PROBES) {

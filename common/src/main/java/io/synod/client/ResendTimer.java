@@ -1,9 +1,9 @@
 package io.synod.client;
 
-/** When a lane sends again: after a measured time, longer with each timeout in a row. */
+/** The resend timer of a lane. It runs out after a measured time, which grows with the number of timeouts in a row. */
 final class ResendTimer {
 
-    /** As a count of timeouts: something is to be sent for the first time. */
+    /** The value of {@link #timeouts} while the timer is set for a first send, which is not a timeout. */
     private static final int NOTHING_SENT = -1;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -29,31 +29,34 @@ final class ResendTimer {
         dueNanos = NEVER;
     }
 
-    /** Something is to be sent for the first time, at once. */
+    /** Makes the timer due at once, for a first send. */
     void sendFirst(long nowNanos) {
         timeouts = NOTHING_SENT;
         dueNanos = nowNanos;
     }
 
-    /** What was sent has arrived: timeouts are counted from 0 again, and the timer continues if more is on its way. */
+    /**
+     * Records that a send has arrived. The count of timeouts is reset, and the timer restarts if more sends are on
+     * their way.
+     */
     void progress(boolean moreOnTheWay, long nowNanos) {
         timeouts = 0;
         dueNanos = moreOnTheWay ? nowNanos + resendTimeout.nanosAfter(0) : NEVER;
     }
 
-    /** Something was sent: the timer runs, if it does not already. */
+    /** Starts the timer after a send, unless it is already running. */
     void sent(long nowNanos) {
         if (dueNanos == NEVER) {
             dueNanos = nowNanos + resendTimeout.nanosAfter(timeouts);
         }
     }
 
-    /** It is due at this time at the earliest. */
+    /** Makes the timer due no earlier than this time. */
     void postponeTo(long earliestNanos) {
         dueNanos = Math.max(dueNanos, earliestNanos);
     }
 
-    /** It is due at this time at the latest. */
+    /** Makes the timer due no later than this time. */
     void dueBy(long latestNanos) {
         dueNanos = Math.min(dueNanos, latestNanos);
     }
@@ -66,18 +69,18 @@ final class ResendTimer {
         return timeouts <= 0 || timeouts > 1 && Integer.bitCount(timeouts) == 1;
     }
 
-    /** Counts a timeout; returns false if it was the time for a first send. */
+    /** Counts a timeout. Returns false if the timer was only set for a first send. */
     boolean timedOut() {
         timeouts++;
         return timeouts > 0;
     }
 
-    /** Counts timeouts from 0 again: another proposer is asked. */
+    /** Resets the count of timeouts, because the client has changed to another proposer. */
     void startOver() {
         timeouts = 0;
     }
 
-    /** Runs from now on, or stops. */
+    /** Restarts the timer if it is {@code needed}, and otherwise stops it. */
     void restart(boolean needed, long nowNanos) {
         dueNanos = needed ? nowNanos + resendTimeout.nanosAfter(timeouts) : NEVER;
     }

@@ -3,8 +3,8 @@ package io.synod.client;
 import java.util.random.RandomGenerator;
 
 /**
- * How many values of a lane may be on their way, and when not to send at all: additive increase, multiplicative decrease
- * (Chiu and Jain, 1989), with a growing wait while refusals continue.
+ * Limits how many values of a lane may be on their way, by additive increase and multiplicative decrease (Chiu and
+ * Jain, 1989). It also pauses sending after a refusal, for a time that grows while refusals continue.
  */
 final class SendWindow {
 
@@ -43,7 +43,7 @@ final class SendWindow {
         waitNanos = WAIT_NANOS_MIN;
     }
 
-    /** A send was refused: all that is refused within one round trip counts once. */
+    /** Records a refusal. All refusals within one round trip count as one. */
     void onRefused(long nowNanos, long roundTripNanos, boolean overloaded) {
         if (lastCutNanos != Long.MIN_VALUE && nowNanos - lastCutNanos < Math.max(roundTripNanos, waitNanos / 2)) {
             return;
@@ -56,7 +56,7 @@ final class SendWindow {
         closedUntilNanos = nowNanos + waitNanos / 2 + random.nextLong(waitNanos / 2);
     }
 
-    /** Another proposer was chosen: it is sent at once what the former refused. */
+    /** Ends the pause because another proposer was chosen, so that the refused blocks go to that proposer at once. */
     void reopen() {
         closedUntilNanos = Long.MIN_VALUE;
     }

@@ -4,7 +4,7 @@ import io.synod.protocol.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The values of one submit call. They are forgotten as soon as all of them stand in blocks. */
+/** The values of one submit call. This object drops them as soon as all of them are encoded into blocks. */
 final class Submission {
 
     final long firstSerial;
@@ -16,7 +16,7 @@ final class Submission {
 
     private List<Bytes> values;
 
-    /** How many of the values stand in blocks. */
+    /** How many of the values are in blocks. */
     int sealed;
 
     /** How many of the values have their outcome. */
@@ -30,7 +30,7 @@ final class Submission {
         this.submittedNanos = submittedNanos;
     }
 
-    /** The first value that stands in no block yet. */
+    /** The first value that is not in a block yet. */
     Bytes next() {
         return values.get(sealed);
     }
@@ -45,7 +45,7 @@ final class Submission {
         return sealed == count;
     }
 
-    /** The bytes of the values from the first that stands in no block yet. */
+    /** How many bytes the values have that are not in a block yet. */
     long bytesUnsealed() {
         long bytes = 0;
         for (int i = sealed; i < count; i++) {

@@ -6,7 +6,8 @@ import io.synod.protocol.entry.QuotedKey;
 import io.synod.protocol.stream.AtomicAppend;
 
 /**
- * The idempotency key of a value, under which it is delivered once, however often and by however many clients it is submitted.
+ * The idempotency key of a value. The value is delivered once under its key, however often and by however many clients
+ * it is submitted.
  *
  * @param key the key as its entry names it ({@link QuotedKey}), 1 to {@link io.synod.protocol.ProtocolLimits#KEY_BYTES_MAX} bytes
  * @param digest the digest of the key, without quotes
