@@ -36,7 +36,9 @@ import io.synod.protocol.message.TrimRequest;
 import io.synod.protocol.message.TrimState;
 import io.synod.protocol.message.Trimmed;
 
-/** Whether a message may leave before what was written is durable. This is the one place that decides it (rule S2). */
+/**
+ * Whether a message may leave before the earlier writes are durable. This is the only place that decides it (rule S2).
+ */
 public enum Durability {
     NOW,
     AFTER_COMMIT;
@@ -44,15 +46,17 @@ public enum Durability {
     /** Returns when a message may leave, by its type. */
     public static Durability of(Message message) {
         return switch (message) {
-            // These state what an acceptor promised, accepted, noted or dropped, or what a learner has stored. Receivers rely
-            // on it for good, so it must survive a crash of the sender, even if this very message caused no write.
+            // These messages state what an acceptor promised, accepted, noted or trimmed, or what a learner has stored.
+            // Receivers rely on that state for good, so it must survive a crash of the sender, even if this particular
+            // message caused no write.
             case PromisePage unused -> AFTER_COMMIT;
             case Accepted unused -> AFTER_COMMIT;
             case FormReply unused -> AFTER_COMMIT;
             case Trimmed unused -> AFTER_COMMIT;
             case TrimState unused -> AFTER_COMMIT;
             case Report unused -> AFTER_COMMIT;
-            // Others rely on the storage id of a form, and a registration states what was delivered.
+            // Other acceptors rely on the storage id in a Form, and a registration states what the learner has
+            // delivered.
             case Form unused -> AFTER_COMMIT;
             case RegisterLearner unused -> AFTER_COMMIT;
             // Hints: nothing unsafe follows if the state they describe is lost. A beacon that names a ballot promised
@@ -82,7 +86,8 @@ public enum Durability {
             case ForwardRefused unused -> NOW;
             case Challenge unused -> NOW;
             case ChallengeResponse unused -> NOW;
-            // A read question asks for what was accepted and synced before: whatever anybody counted had been.
+            // A read answer names only instances that are already durable. That is enough, because every vote that
+            // anybody counted was durable before it was sent.
             case ReadQuestion unused -> NOW;
             case ReadAnswer unused -> NOW;
             // No role sends this.

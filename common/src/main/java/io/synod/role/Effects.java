@@ -22,7 +22,7 @@ public final class Effects {
     private final List<Output> outputs = new ArrayList<>();
     private @Nullable Memberships memberships;
 
-    /** Sends a message when its type allows: at once, or after the newest commit handed over before it. */
+    /** Sends a message when its type allows: at once, or when everything written before it is durable. */
     public void send(NodeId to, Message message) {
         (Durability.of(message) == Durability.NOW ? now : afterCommit).add(new Outgoing(to, message));
     }
@@ -44,17 +44,20 @@ public final class Effects {
         outputs.add(output);
     }
 
-    /** Makes the node use other memberships: of a log that was formed, of a change that was decided, or of another log. */
+    /**
+     * Makes the node use new memberships, because a log was formed, a change was decided, or the role changed to
+     * another log.
+     */
     public void adopt(Memberships newMemberships) {
         memberships = newMemberships;
     }
 
-    /** Forgets what {@link #adopt} was given: it was carried out. */
+    /** Clears the memberships given to {@link #adopt}, once the node has adopted them. */
     public void adopted() {
         memberships = null;
     }
 
-    /** What {@link #adopt} was given last; null for nothing. */
+    /** The memberships last given to {@link #adopt}; null if there are none to adopt. */
     public @Nullable Memberships memberships() {
         return memberships;
     }
@@ -68,7 +71,7 @@ public final class Effects {
         return now;
     }
 
-    /** Messages that wait until the newest commit handed over before them is durable. */
+    /** Messages that wait until everything written before them is durable. */
     public List<Outgoing> afterCommit() {
         return afterCommit;
     }

@@ -1,6 +1,6 @@
 package io.synod.role;
 
-/** How one of the {@link Links} stands. Times are those of the node, in nanoseconds. */
+/** The state of one of the {@link Links}. Times are in nanoseconds, on the node's monotonic clock. */
 public interface LinkState {
 
     /** The state where there is no link: it carries nothing and bounds nothing. */
@@ -34,10 +34,13 @@ public interface LinkState {
     /** How long a round trip takes at most, as far as it was measured; 0 before the first measurement. */
     long timeoutNanos();
 
-    /** How many bytes the window lets go in a few milliseconds, which is how long a batch should be at most. */
+    /** How many bytes the link's window lets through in a few milliseconds. A batch should be no larger. */
     int batchBytes();
 
-    /** Returns about how long so many bytes take to leave for the peer; 0 before a round trip was measured, or if the peer is silent. */
+    /**
+     * Returns roughly how long it takes to send {@code bytes} bytes to the peer; 0 before a round trip was measured, or
+     * if the peer is silent.
+     */
     long nanosFor(long bytes, long nowNanos);
 
     /** Returns whether a message that was sent at a time may still be on its way, and the peer has answered lately. */

@@ -6,20 +6,26 @@ package io.synod.role;
  */
 public final class LinkWait {
 
-    /** Over a link silence mostly means a slow disk or a busy host, to which a repeat only adds. */
+    /**
+     * The shortest wait. Over a link, silence usually means a slow disk or a busy host, and a repeat only adds load.
+     */
     private static final long WAIT_NANOS_MIN = 50_000_000;
 
-    /** Half of the usual deadline of a value, so that there is time for a repeat. */
+    /**
+     * The longest travel time that is allowed for. It is half the usual deadline of a value, which leaves time for a
+     * repeat.
+     */
     private static final long TRAVEL_NANOS_MAX = 5_000_000_000L;
 
-    /** When the link was last seen to carry what is waited for. */
+    /** When the link was last seen to carry the message. */
     private long carriedNanos = Long.MIN_VALUE;
 
     /**
-     * Returns when to ask again; no later than {@code nowNanos} if the message is to be repeated now.
+     * Returns when to call this method again. If the message should be repeated now, the result is no later than
+     * {@code nowNanos}.
      *
      * @param sentNanos when the message was sent last
-     * @param answerNanos how long the role has seen answers take
+     * @param answerNanos how long answers have taken, as the role has measured
      * @param bytes how many bytes must travel elsewhere before the answer can come, or would travel in a repeat
      */
     public long dueNanos(LinkState link, long sentNanos, long answerNanos, long bytes, long nowNanos) {
@@ -28,7 +34,7 @@ public final class LinkWait {
         }
         long waitNanos = Math.max(Math.max(answerNanos, WAIT_NANOS_MIN), 2 * link.timeoutNanos());
         long travelNanos = Math.min(link.nanosFor(bytes, nowNanos), TRAVEL_NANOS_MAX);
-        // In steps, since the window may grow or the peer fall silent meanwhile.
+        // Wait in short steps, because the window may grow or the peer may fall silent meanwhile.
         return Math.min(Math.max(sentNanos, carriedNanos) + travelNanos, nowNanos) + waitNanos;
     }
 }

@@ -22,14 +22,14 @@ public interface Role {
     /**
      * Called for each message that its sender may send to a role of this type.
      *
-     * @param from the sender; for a co-located role the own node
+     * @param from the sender; this node itself if the message comes from a co-located role
      */
     void onMessage(Sender from, Message message, long nowNanos, Effects effects);
 
     /**
-     * Called after all messages of a round and whenever {@link #nextDeadlineNanos} has passed: once for each pass, of which a
-     * round has several if roles of one node send each other messages. Timers fire here, and what messages left waiting is sent
-     * in batches.
+     * Called after all messages of a round, and whenever {@link #nextDeadlineNanos} has passed. It is called once for
+     * each pass, and a round has several passes if roles of one node send each other messages. Timers fire here, and
+     * work that the messages queued is sent in batches.
      */
     void onRound(long nowNanos, Effects effects);
 
@@ -37,21 +37,24 @@ public interface Role {
     long nextDeadlineNanos();
 
     /**
-     * Called once after {@link #onStart}, and whenever the node uses other memberships: who belongs to the cluster, and
-     * how many make its quorums.
+     * Called once after {@link #onStart}, and whenever the node adopts new memberships. They say which nodes belong to
+     * the cluster, and how large its quorums are.
      */
     default void onMemberships(Memberships memberships, long nowNanos, Effects effects) {}
 
     /**
-     * Called at the end of a round in which a backlog of commits began or ended. During one, a role refuses what would add to it,
-     * before its state changes (rule L2).
+     * Called at the end of a round in which a backlog of commits began or ended. During a backlog a role refuses
+     * requests that would add to it, and does so before it changes its state (rule L2).
      */
     default void onBacklog(boolean backlogged) {}
 
-    /** Called when all that was written up to the last round is handed to the store, as one commit. No other is under way. */
+    /**
+     * Called when all writes up to the last round are handed to the store as one commit. No other commit is in progress
+     * then.
+     */
     default void onCommitBegun() {}
 
-    /** Called when that commit is durable, before any message leaves that waited for it. */
+    /** Called when the commit in progress is durable, before the messages that waited for it leave. */
     default void onCommitted() {}
 
     /**

@@ -13,7 +13,10 @@ public final class RoundTripEstimator {
     private long srttNanos;
     private long rttvarNanos;
 
-    /** Begins with nothing, and lets a sample weigh as much as the RFC recommends: an eighth of SRTT, a quarter of RTTVAR. */
+    /**
+     * Begins without an estimate, and weights samples as the RFC recommends: by an eighth in SRTT, and by a quarter in
+     * RTTVAR.
+     */
     public RoundTripEstimator() {
         this.srttDivisor = 8;
         this.rttvarDivisor = 4;
@@ -22,8 +25,8 @@ public final class RoundTripEstimator {
     /**
      * Begins with an estimate.
      *
-     * @param srttDivisor the part of SRTT that a sample makes up is 1 / srttDivisor
-     * @param rttvarDivisor the same of RTTVAR
+     * @param srttDivisor a sample has the weight 1 / srttDivisor in SRTT
+     * @param rttvarDivisor a sample has the weight 1 / rttvarDivisor in RTTVAR
      */
     public RoundTripEstimator(int srttDivisor, int rttvarDivisor, long srttNanos, long rttvarNanos) {
         this.srttDivisor = srttDivisor;

@@ -111,7 +111,10 @@ public enum Routing {
         };
     }
 
-    /** Returns whether a message is for a role. A client also takes what is for learners: it contains one. */
+    /**
+     * Returns whether a message is for a role. A client also takes the messages for learners, because it contains a
+     * learner.
+     */
     public static boolean isFor(RoleType role, Message message) {
         return switch (role) {
             case ACCEPTOR -> message instanceof AcceptorMessage;

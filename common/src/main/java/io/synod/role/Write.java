@@ -1,4 +1,7 @@
 package io.synod.role;
 
-/** Something that a role wants durable. Each role's store knows the writes of its role. */
+/**
+ * A change that a role wants to be made durable. Each role has its own kinds of writes, which that role's store
+ * understands.
+ */
 public interface Write {}
