@@ -7,11 +7,15 @@ import java.util.List;
 /** What became of an append. */
 public sealed interface AppendOutcome {
 
-    /** The append has the outcome of one value: it is in the log from that place on, or was refused for no condition, or nobody knows. */
+    /**
+     * The append has the same kind of outcome as a single value. It is in the log from the given position on, or it was
+     * refused for a reason other than a condition, or its outcome is unknown.
+     */
     record Submitted(ValueOutcome outcome) implements AppendOutcome {}
 
     /**
-     * A stream has changed, or a consumer is elsewhere. Nothing of the append is in the log, or ever will be (rule T7).
+     * A stream has changed, or a consumer is not at the expected position. No part of the append is delivered, or ever
+     * will be (rule T7).
      *
      * @param conflicts at least one
      */
@@ -20,7 +24,8 @@ public sealed interface AppendOutcome {
     /**
      * A condition that failed, or a move that could not be made.
      *
-     * @param actual of a stream its first value at or after the expected place; of a consumer its position, or {@link Place#NOWHERE}
+     * @param actual for a stream, the position of its first value at or after the expected place; for a consumer, its
+     *     position or {@link Place#NOWHERE}
      */
     record Conflict(boolean isOfConsumer, String name, Place expected, Place actual) {}
 
@@ -33,7 +38,7 @@ public sealed interface AppendOutcome {
         NOT_UPGRADED,
         /** Retention has dropped the position of a condition (rule T6). */
         GONE,
-        /** A position is one of another log (rule T11). */
+        /** A position belongs to another log (rule T11). */
         OTHER_LOG,
         /** The log has as many consumers as it may have (rule T8). */
         TOO_MANY_CONSUMERS,

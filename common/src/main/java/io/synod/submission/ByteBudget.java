@@ -32,7 +32,10 @@ public final class ByteBudget {
         }
     }
 
-    /** Waits until any of the budget is left, and takes the bytes even if they overdraw it. So small takers cannot starve a large one. */
+    /**
+     * Waits until some of the budget is free, and then takes the bytes even if they overdraw it. So small requests
+     * cannot starve a large one.
+     */
     public void take(long bytes) throws InterruptedException {
         if (taken.getAndAdd(bytes) < bytesMax || closed) {
             return;

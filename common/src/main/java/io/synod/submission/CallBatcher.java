@@ -17,18 +17,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallBatcher<V> {
 
-    /** Submits a command, without waiting, and has {@code ended} run when that has its outcome. */
+    /** Submits a command without waiting, and runs {@code ended} when the command has its outcome. */
     @FunctionalInterface
     public interface Command {
         void submit(Runnable ended);
     }
 
-    /** Then the next begins though this one is not over: commands may wait for a leader, of which queries need none. */
+    /**
+     * After this time the next turn begins even if the present one is not over. Commands may be waiting for a leader,
+     * and queries, which need no leader, must not wait with them.
+     */
     private static final long TURN_MILLIS_MAX = 10;
 
-    /** Is complete when the next turn may begin. */
+    /** One turn, which completes when the next turn may begin. */
     private static final class Turn extends CompletableFuture<Void> {
-        /** How many calls of it have no outcome; none in one that only gathers those who come. */
+        /** How many calls of this turn have no outcome yet; 0 in a turn that only gathers arriving calls. */
         private final AtomicInteger calls;
         private final boolean isGathering;
 
@@ -47,8 +50,8 @@ public final class CallBatcher<V> {
     private boolean asked;
 
     /**
-     * @param question asks, without waiting
-     * @param flush is run behind the commands of each turn, and before any of the next
+     * @param question asks the question that serves all waiting queries, without blocking
+     * @param flush is run after the commands of each turn, and before any command of the next turn
      */
     public CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush) {
         this(question, flush, TURN_MILLIS_MAX);
@@ -61,15 +64,17 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * Makes turns in which there is nothing to ask.
+     * Creates a batcher for commands only, which has no question to ask.
      *
-     * @param turnMillisMax after so long the next turn begins, though this one is not over
+     * @param turnMillisMax after how many milliseconds the next turn begins even if the present one is not over
      */
     public static CallBatcher<Void> ofCommands(Runnable flush, long turnMillisMax) {
         return new CallBatcher<>(() -> CompletableFuture.completedFuture(null), flush, turnMillisMax);
     }
 
-    /** Is completed where the question's answer is. */
+    /**
+     * Asks the question in a later turn. The result is completed on the thread that completes the question's answer.
+     */
     public CompletableFuture<V> ask() {
         CompletableFuture<V> own;
         Turn gathering;
@@ -85,12 +90,12 @@ public final class CallBatcher<V> {
         return own;
     }
 
-    /** Has a command submitted, now or by another thread. */
+    /** Submits a command in the next turn, either on this thread now or on another thread later. */
     public void call(Command command) {
         begin(add(command));
     }
 
-    /** Has a command submitted by another thread, so that what this one calls next goes with it. */
+    /** Submits a command from another thread, so that this thread's next calls can join the same turn. */
     public void callSoon(Command command) {
         Turn gathering = add(command);
         if (gathering != null) {
@@ -103,7 +108,10 @@ public final class CallBatcher<V> {
         return gather();
     }
 
-    /** Returns a turn that only gathers, which the first of them ends who can go on; null while calls are under way. */
+    /**
+     * Returns the turn that is gathering calls, or null while a turn with calls is in progress. The first caller that
+     * gets to run again ends the gathering.
+     */
     private @Nullable Turn gather() {
         if (current == null) {
             current = new Turn(0);
@@ -111,8 +119,10 @@ public final class CallBatcher<V> {
         return current.isGathering ? current : null;
     }
 
-    /** Lets those come first that the last outcomes woke too. */
-    @SuppressWarnings("ThreadPriorityCheck") // only how many share a turn depends on it
+    /**
+     * Ends a gathering turn. It yields first, so that other threads that the last outcomes woke can add their calls.
+     */
+    @SuppressWarnings("ThreadPriorityCheck") // it only affects how many calls share a turn
     private void begin(@Nullable Turn gathering) {
         if (gathering != null) {
             Thread.yield();
@@ -176,7 +186,7 @@ public final class CallBatcher<V> {
             return;
         }
         if (isAnyWaiting()) {
-            // It runs behind those that the outcomes woke.
+            // A new thread runs after the threads that the outcomes woke, so their calls join the next turn.
             Thread.startVirtualThread(() -> turn.complete(null));
         } else {
             turn.complete(null);

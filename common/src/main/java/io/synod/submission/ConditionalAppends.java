@@ -20,23 +20,27 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Submits appends, and finds out why one was refused. Learners judge a condition by a bounded table, so an old one may fail although
- * its stream is unchanged. Such an append is submitted again with a newer position (rule T6). Thread-safe.
+ * Submits appends, and finds out why one was refused. Learners judge conditions by a bounded table, so a condition with
+ * an old position may fail although its stream is unchanged. Such an append is submitted again with a newer position
+ * (rule T6). Thread-safe.
  */
 public final class ConditionalAppends {
 
-    /** Begins the key of an append that has no idempotency key. Idempotency keys are printable, so none begins with this byte. */
+    /**
+     * The first byte of the key that is generated for an append without an idempotency key. Idempotency keys are
+     * printable, so none begins with this byte.
+     */
     private static final byte NO_KEY = 2;
 
-    /** No log is restored in so short a time. */
+    /** How long after a decided append the client's log id is trusted. No log can be restored in so short a time. */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final int EXPLAINING_BYTES_MAX = 64 << 20;
 
-    /** What a thread and a call to a learner take. */
+    /** The memory that a thread and a call to a learner take while they explain a refusal. */
     private static final int EXPLAINING_OVERHEAD_BYTES = 16 << 10;
 
-    /** Submits a value with a key, and tells its outcome once. */
+    /** Submits a value with a key, and reports its outcome once. */
     @FunctionalInterface
     public interface Submitter {
         void submit(Bytes value, Bytes key, Consumer<ValueOutcome> outcome) throws InterruptedException;
@@ -48,7 +52,10 @@ public final class ConditionalAppends {
     private final long deadlineNanos;
     private final AtomicLong numbers = new AtomicLong();
 
-    /** The log that is known to have streams; unknown if the submitter had none yet, null until learners have said so. */
+    /**
+     * The log that is known to support streams. It is null until learners have confirmed the support, and the unknown
+     * log id if the submitter knew no log at that time.
+     */
     private volatile @Nullable LogId supported;
 
     private final Semaphore explaining = new Semaphore(EXPLAINING_BYTES_MAX);
@@ -56,7 +63,7 @@ public final class ConditionalAppends {
 
     /**
      * @param presentLog gives the log that the submitter writes to
-     * @param deadlineNanos for how long an append is tried again
+     * @param deadlineNanos for how long an append is retried
      */
     public ConditionalAppends(Submitter submitter, Supplier<? extends List<? extends StreamCalls>> learners,
             Supplier<LogId> presentLog, long deadlineNanos) {
@@ -67,10 +74,11 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Makes sure that the cluster has streams (rule T12). Until that is known it asks all learners, and waits for them. It asks
-     * again for another log, which may be restored from before the upgrade.
+     * Checks that the cluster supports streams (rule T12). Until that is known, each call asks all learners and waits
+     * for them. They are asked again when the log changes, because the new log may have been restored from before the
+     * upgrade.
      *
-     * @throws StreamCalls.ImpossibleException if it has none, or no learner answers
+     * @throws StreamCalls.ImpossibleException if the cluster does not support streams, or no learner answers
      */
     public void requireStreams() throws StreamCalls.ImpossibleException, InterruptedException {
         LogId present = presentLog.get();
@@ -106,11 +114,12 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Submits an append. It may wait for room, and for learners at the first call, if the positions are of a former log, or if no append was decided in the last two seconds.
+     * Submits an append. The call may wait for room. It may also wait for learners: at the first call, if the positions
+     * belong to a former log, or if no append was decided in the last two seconds.
      *
-     * @param key the idempotency key, exactly if the append says that it has one
-     * @param log the log that the append's positions are of; unknown for the present one
-     * @param outcome is told the outcome once, on any thread; it must not wait
+     * @param key the idempotency key; null if and only if the append says that it has none
+     * @param log the log that the append's positions belong to; unknown for the present log
+     * @param outcome receives the outcome once, on any thread; it must not block
      */
     public void submit(AtomicAppend append, @Nullable Bytes key, LogId log, Consumer<AppendOutcome> outcome)
             throws InterruptedException {
@@ -126,7 +135,10 @@ public final class ConditionalAppends {
         attempt(append, key, log, System.nanoTime() + deadlineNanos, outcome);
     }
 
-    /** A client that was idle may not have heard that the log was restored, so what it knows counts only while values are decided. */
+    /**
+     * Returns whether a log is known to be the present one. An idle client may not have heard that the log was
+     * restored, so its log id is trusted only shortly after an append was decided.
+     */
     private boolean isPresent(LogId log) {
         return log.equals(presentLog.get()) && System.nanoTime() - decidedNanos < FRESH_NANOS;
     }
@@ -152,7 +164,10 @@ public final class ConditionalAppends {
         return result instanceof ValueOutcome.Refused refused && refused.reason() == RefusalReason.CONFLICT;
     }
 
-    /** The submitter has given the append's room back by now, so the appends that wait for an explanation have a bound of their own. */
+    /**
+     * Starts a thread that finds out why an append was refused. The submitter has already released the append's room,
+     * so the appends that wait for an explanation need a memory bound of their own.
+     */
     private void explainSoon(AtomicAppend append, @Nullable Bytes key, LogId log, long endNanos,
             Consumer<AppendOutcome> outcome) {
         int bytes = append.values().stream().mapToInt(Bytes::length).sum() + EXPLAINING_OVERHEAD_BYTES;
@@ -181,7 +196,8 @@ public final class ConditionalAppends {
             } else if (key == null) {
                 outcome.accept(conflicting);
             } else {
-                // What was found may be the work of another copy under this key, which held after this one was refused (rules T4, T7).
+                // The conflict may come from another copy of this append, with the same key, that succeeded after this
+                // one was refused. Submitting once more reveals that (rules T4, T7).
                 submitter.submit(append.toBytes(), key, result -> outcome
                         .accept(isConflict(result) ? conflicting : new AppendOutcome.Submitted(result)));
             }
@@ -212,7 +228,7 @@ public final class ConditionalAppends {
         return conflicts;
     }
 
-    /** Returns the append with the places up to which its streams were found unchanged. */
+    /** Returns the append with each condition moved to the position up to which its stream was found unchanged. */
     private static AtomicAppend renewed(AtomicAppend append, AppendFindings findings, long endNanos)
             throws StreamCalls.ImpossibleException {
         List<AtomicAppend.Condition> conditions = new ArrayList<>();
@@ -241,9 +257,10 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Asks learners in turn what they find of an append's conditions and moves. Where one has dropped a position, the others are asked too.
+     * Asks the learners in turn to check an append's conditions and moves. If one learner no longer retains a position,
+     * the other learners are asked too.
      *
-     * @param log the log that the positions are of; unknown for the present one
+     * @param log the log that the positions belong to; unknown for the present log
      */
     public AppendFindings check(LogId log, AtomicAppend append)
             throws StreamCalls.ImpossibleException, InterruptedException {

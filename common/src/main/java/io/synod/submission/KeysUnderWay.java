@@ -20,7 +20,7 @@ final class KeysUnderWay {
     private final Map<Long, Value> bySerial = new HashMap<>();
     private final Map<Digest, Value> byKey = new HashMap<>();
 
-    /** Joins a value to the one under way with its key; returns false if there is none. */
+    /** Attaches a request to the outstanding value that has the same key; returns false if there is no such value. */
     boolean join(ValueKey key, Consumer<ValueOutcome> outcome) {
         Value first = byKey.get(key.digest());
         if (first == null) {
@@ -34,21 +34,24 @@ final class KeysUnderWay {
         return true;
     }
 
-    /** A value was submitted whose key is not under way. */
+    /** Records a submitted value whose key no other outstanding value has. */
     void begin(long serial, ValueKey key, Consumer<ValueOutcome> outcome) {
         Value value = new Value(key, new ArrayList<>(List.of(outcome)));
         bySerial.put(serial, value);
         byKey.put(key.digest(), value);
     }
 
-    /** Gives all who wait for any value the same outcome. */
+    /** Gives the same outcome to all requests for all outstanding values. */
     void completeAll(ValueOutcome outcome) {
         for (long serial : List.copyOf(bySerial.keySet())) {
             complete(serial, outcome);
         }
     }
 
-    /** Gives all who wait for a value its outcome; returns false if the serial is not that of a value with a key. */
+    /**
+     * Gives a value's outcome to all requests that wait for it. Returns false if the serial does not belong to a value
+     * with a key.
+     */
     boolean complete(long serial, ValueOutcome outcome) {
         Value value = bySerial.remove(serial);
         if (value == null) {

@@ -5,7 +5,10 @@ import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
 import java.io.IOException;
 
-/** What a client asks one learner about streams. Its {@code toString} names the learner. An {@link IOException} says that another learner may serve. */
+/**
+ * The calls that a client makes to one learner about streams. {@code toString} names the learner. An
+ * {@link IOException} means that the caller may try another learner.
+ */
 public interface StreamCalls {
 
     /** The learner refuses for a reason that holds at every learner. */
@@ -29,9 +32,9 @@ public interface StreamCalls {
     int streamLevel() throws IOException, InterruptedException;
 
     /**
-     * Has the learner hold an append's conditions and moves against the log.
+     * Has the learner check an append's conditions and moves against the log.
      *
-     * @param log the log that the append's positions are of; unknown for the present one
+     * @param log the log that the append's positions belong to; unknown for the present log
      */
     AppendFindings check(LogId log, AtomicAppend append) throws IOException, InterruptedException, ImpossibleException;
 }

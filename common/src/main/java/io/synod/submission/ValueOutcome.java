@@ -28,13 +28,16 @@ public sealed interface ValueOutcome {
         }
     }
 
-    /** The value may be in the log, or may still come into it. It has this number in this session. */
+    /** The value may be in the log, or may still be decided. The session and the number identify it in the log. */
     record Unknown(SessionId session, long number) implements ValueOutcome {}
 
-    /** The node failed before it knew: the value may be in the log, or come into it yet. */
+    /** The node failed before it knew the outcome. The value may be in the log, or may still be decided. */
     record NodeFailed(String why) implements ValueOutcome {}
 
-    /** Returns the outcome of the value that is so many places behind this one's, in a range that has one outcome. */
+    /**
+     * Returns the outcome of the value that comes {@code values} places later, in a range of values that share this
+     * outcome.
+     */
     default ValueOutcome further(int values) {
         if (this instanceof Decided(LogId log, long instance, int index) && index >= 0) {
             return new Decided(log, instance, index + values);

@@ -22,36 +22,39 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins threads that have one value each, or many, to the client on the loop's thread, which takes all that wait at once. What one
- * thread submits stays in its order. When too many wait, or the client's queue is full, a value is not taken and its thread is told at
- * once. A value whose idempotency key is under way here already is not submitted again: its thread gets the outcome of the first.
+ * Passes values from any thread to the client, which runs on the loop's thread and takes all waiting values at once.
+ * The values of one thread stay in their order. If too many calls wait, or the client's queue is full, a value is
+ * refused and its caller is told at once. A value whose idempotency key is already outstanding here is not submitted
+ * again, and its caller gets the outcome of the first value.
  */
 public final class ValueSubmissions implements OutputSink {
 
     /** How many calls may wait for the loop. */
     private static final int WAITING_MAX = 1 << 17;
-    /** The one lane: values of all threads share a session, and so blocks and datagrams. */
+    /**
+     * The only lane in use. The values of all threads share one session, so that they can share blocks and datagrams.
+     */
     private static final int LANE = 0;
     private static final ValueOutcome QUEUE_FULL = new ValueOutcome.Refused(RefusalReason.QUEUE_FULL);
 
-    /** Is told what became of values that were submitted by one call; must not wait. */
+    /** Receives the outcomes of the values that one call submitted. It must not block. */
     @FunctionalInterface
     public interface Outcomes {
 
         /**
-         * Tells the same outcome of values that follow each other.
+         * Receives the common outcome of consecutive values.
          *
-         * @param first the first of them, from 0, as it was submitted
+         * @param first the index of the first of these values in the submitted list, from 0
          * @param count how many, 1 or more
-         * @param outcome of the first; an index or a number in it is one higher for each further value
+         * @param outcome the outcome of the first value; its index or number is one higher for each further value
          */
         void accept(int first, int count, ValueOutcome outcome);
     }
 
-    /** What one call submits; keys are those of the values, or null where none has one. */
+    /** The values of one call, with their keys; {@code keys} is null if the values have none. */
     private record Arrival(List<Bytes> values, @Nullable List<ValueKey> keys, Outcomes outcomes) {}
 
-    /** Values without a key that were taken, of which the first {@code told} have their outcome. */
+    /** Values without a key that the client has taken. The first {@code told} of them have their outcome. */
     private static final class Pending {
         private final long serial;
         private final int count;
@@ -68,9 +71,9 @@ public final class ValueSubmissions implements OutputSink {
     private final Client client;
     private final Supplier<EventLoop> loop;
     private final ConcurrentLinkedQueue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
-    /** Who raises it from 0 calls the loop. */
+    /** How many calls wait for the loop. The thread that raises this from 0 wakes the loop. */
     private final AtomicInteger waiting = new AtomicInteger();
-    /** Those without a key that have no outcome, by serial; only the loop's thread uses it. */
+    /** The calls without keys that still lack outcomes, by serial. Only the loop's thread uses this queue. */
     private final ArrayDeque<Pending> pending = new ArrayDeque<>();
     private final KeysUnderWay keyed = new KeysUnderWay();
     private final AtomicBoolean followsLoop = new AtomicBoolean();
@@ -81,7 +84,7 @@ public final class ValueSubmissions implements OutputSink {
         this.loop = loop;
     }
 
-    /** Says who is told the latency of each value that was decided, in nanoseconds, on the loop's thread. */
+    /** Sets the listener that receives the latency of each decided value, in nanoseconds, on the loop's thread. */
     public void setLatencyListener(LongConsumer listener) {
         latencyNanos = listener;
     }
@@ -103,18 +106,21 @@ public final class ValueSubmissions implements OutputSink {
      *
      * @param value not to be changed afterwards
      * @param key the value's idempotency key, null if it has none
-     * @param outcome told once what became of it, on the loop's thread, or on this one when the value is not taken; must not wait
+     * @param outcome receives the outcome once, on the loop's thread, or on the calling thread if the value is not
+     *     taken; must not block
      */
     public void submit(Bytes value, @Nullable Bytes key, Consumer<ValueOutcome> outcome) {
         submit(List.of(value), key == null ? null : List.of(key), (first, count, known) -> outcome.accept(known));
     }
 
     /**
-     * Submits values in their order. A value that is too large is refused alone. Otherwise values without keys are taken all or none.
+     * Submits values in their order. If a value is too large, only that value is refused. Apart from that, values
+     * without keys are taken all or none.
      *
      * @param values at least one; not to be changed afterwards
      * @param keys the idempotency key of each value, null if none has one
-     * @param outcomes told once of each value, on the loop's thread, or on this one when it is not taken
+     * @param outcomes receives each value's outcome once, on the loop's thread, or on the calling thread if the value
+     *     is not taken
      */
     public void submit(List<Bytes> values, @Nullable List<Bytes> keys, Outcomes outcomes) {
         Arrival arrival = new Arrival(values, keys == null ? null : keysOf(keys, values), outcomes);
@@ -151,7 +157,10 @@ public final class ValueSubmissions implements OutputSink {
         return failure == null ? "the node has stopped" : failure.toString();
     }
 
-    /** A loop that fails leaves the client without a chance to give outcomes. */
+    /**
+     * Gives every outstanding value an outcome when the loop has ended, because a failed loop leaves the client no
+     * chance to do so.
+     */
     private void end(EventLoop target) {
         ValueOutcome failed = new ValueOutcome.NodeFailed(whyEnded(target));
         for (Pending next = pending.pollFirst(); next != null; next = pending.pollFirst()) {
@@ -172,7 +181,8 @@ public final class ValueSubmissions implements OutputSink {
                 taken++;
                 next.outcomes.accept(0, next.values.size(), why);
             }
-            // While the loop lives, a thread that finds others waiting relies on this one to see what it adds.
+            // While the loop runs, a thread that finds other calls waiting does not wake the loop. It relies on this
+            // thread to see its call.
         } while (waiting.addAndGet(-taken) > 0 && !hasEnded(target));
     }
 
@@ -191,11 +201,13 @@ public final class ValueSubmissions implements OutputSink {
                 }
             }
             take(unkeyed, nowNanos);
-            // A thread that finds others waiting relies on this call to see what it adds.
+            // A thread that finds other calls waiting does not wake the loop. It relies on this method to see its call.
         } while (waiting.addAndGet(-taken) > 0);
     }
 
-    /** Submits values that came one after the other, all at once if there is room for all, and leaves the list empty. */
+    /**
+     * Submits the values of consecutive calls, together if there is room for all of them, and then empties the list.
+     */
     private void take(List<Arrival> unkeyed, long nowNanos) {
         if (unkeyed.isEmpty()) {
             return;
@@ -230,7 +242,10 @@ public final class ValueSubmissions implements OutputSink {
         }
     }
 
-    /** Submits all; if that makes the node fail, nobody else knows of them. */
+    /**
+     * Submits the values of several calls together. If that throws, the callers are told here that the node failed,
+     * because no other place knows of these calls any more.
+     */
     private Admission submit(List<Arrival> taken, long nowNanos) {
         try {
             return client.submit(LANE, valuesOf(taken), nowNanos);
@@ -290,7 +305,10 @@ public final class ValueSubmissions implements OutputSink {
         }
     }
 
-    /** Outcomes come in the order of the serials, but for values with a key, of which each comes alone. */
+    /**
+     * Passes an outcome to the callers. Outcomes come in the order of the serials, except for values with a key, whose
+     * outcomes come singly and at any time.
+     */
     private void complete(long firstSerial, int count, ValueOutcome outcome) {
         if (count == 1 && keyed.complete(firstSerial, outcome)) {
             return;

@@ -1,4 +1,4 @@
-/** Values of many threads on their way into one client, and their outcomes back. */
+/** Passes values from many threads to one client, and passes their outcomes back. */
 @NullMarked
 package io.synod.submission;
 
