@@ -48,8 +48,8 @@ final class Session {
     long bufferedSince;
 
     /**
-     * The running cost of all sessions' values ({@link SessionTable}) at {@link #bufferedSince}; counted only inside a
-     * client.
+     * The most that the values of all sessions could have cost in buffers, summed up to {@link #bufferedSince}
+     * ({@link SessionTable}); counted only inside a client.
      */
     long sessionsCostThen;
 

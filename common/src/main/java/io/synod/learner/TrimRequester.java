@@ -15,8 +15,8 @@ import java.util.TreeSet;
 
 /**
  * Asks acceptors to trim. It asks by itself after a number of instances or bytes, and when an acceptor is nearly full.
- * It also passes on external requests, each of which gets an outcome. Asking is always safe, because acceptors trim
- * only what the trim quorum of learners holds durably (rule S9).
+ * It also passes on external requests, each of which gets an outcome. It only asks: acceptors trim no more than what
+ * the trim quorum of learners holds durably (rule S9).
  */
 final class TrimRequester {
 

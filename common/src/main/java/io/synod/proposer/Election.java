@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A proposer campaigns, after a random wait, once a phase-1 quorum of voting acceptors has not heard a leader for
  * the leader timeout. If an acceptor's promise rises meanwhile, there is another candidate, which is given the leader
- * timeout to finish. Each preemption at least doubles the random wait, so that competing proposers settle on one leader
- * (L1).
+ * timeout to finish. Each preemption doubles the range of the random wait, up to a limit, so that competing proposers
+ * settle on one leader (L1).
  */
 final class Election {
 
