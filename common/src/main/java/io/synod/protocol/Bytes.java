@@ -9,9 +9,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.zip.CRC32C;
 
-/**
- * An immutable run of bytes: a view of an array that nobody writes to any more. Slices share the array.
- */
+/** An immutable sequence of bytes. It is a view of an array that is no longer written to, and slices share that array. */
 public final class Bytes {
 
     private static final VarHandle INT =
@@ -73,14 +71,14 @@ public final class Bytes {
         return sliceLength == 0 ? EMPTY : new Bytes(array, offset + from, sliceLength);
     }
 
-    /** Returns whether the two lie in one array, so that to keep one keeps the other. */
-    @SuppressWarnings("ReferenceEquality") // the very same array is asked for
+    /** Returns whether both objects are views of the same array, so that keeping one keeps the other's bytes in memory. */
+    @SuppressWarnings("ReferenceEquality") // the arrays are compared by identity on purpose
     public boolean sharesArrayWith(Bytes other) {
         return array == other.array;
     }
 
-    /** Returns where these bytes begin in {@code other}, as a slice of it; -1 if they are none. */
-    @SuppressWarnings("ReferenceEquality") // the very same array is asked for
+    /** Returns the offset at which these bytes begin in {@code other}, or -1 if they are not a slice of {@code other}. */
+    @SuppressWarnings("ReferenceEquality") // the arrays are compared by identity on purpose
     public int offsetIn(Bytes other) {
         int from = offset - other.offset;
         return array == other.array && from >= 0 && from + length <= other.length ? from : -1;
@@ -102,7 +100,7 @@ public final class Bytes {
         buffer.put(array, offset, length);
     }
 
-    /** The same for a part of these bytes. */
+    /** Copies {@code count} bytes, starting at {@code from}, into {@code buffer} at its position, and moves the position. */
     public void writeTo(ByteBuffer buffer, int from, int count) {
         Objects.checkFromIndexSize(from, count, length);
         buffer.put(array, offset + from, count);

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * Which roles a cluster has and which node hosts each: separate services, or replicas that host an acceptor, a proposer
- * and a learner each.
+ * Says which roles a cluster has and which node hosts each role. The nodes are either separate services with one role each, or
+ * replicas, each of which hosts an acceptor, a proposer and a learner.
  *
  * @param acceptorIds the ids of the acceptors
  * @param proposerIds the ids of the proposers
@@ -23,29 +23,32 @@ public record ClusterLayout(Ids acceptorIds, Ids proposerIds, Ids learnerIds, bo
         }
     }
 
-    /** A cluster as it is configured: ids count from 0. */
+    /** Creates the layout of a configured cluster, in which the ids of each role count from 0. */
     public ClusterLayout(int acceptors, int proposers, int learners, boolean replicas) {
         this(Ids.below(acceptors), Ids.below(proposers), Ids.below(learners), replicas);
     }
 
-    /** Returns the same with the proposers and learners of another layout too, unless either has replicas. */
+    /**
+     * Returns this layout with the proposers and learners of another layout added. If either layout has replicas, returns this layout
+     * unchanged.
+     */
     public ClusterLayout withProposersAndLearnersOf(ClusterLayout other) {
         return replicas || other.replicas ? this
                 : new ClusterLayout(acceptorIds, proposerIds.and(other.proposerIds), learnerIds.and(other.learnerIds),
                         false);
     }
 
-    /** One more than the highest id of an acceptor: how many there are, unless ids are free in between. */
+    /** Returns the highest acceptor id plus one, which is the number of acceptors unless the ids have gaps. */
     public int acceptors() {
         return acceptorIds.end();
     }
 
-    /** One more than the highest id of a proposer: how many there are, unless ids are free in between. */
+    /** Returns the highest proposer id plus one, which is the number of proposers unless the ids have gaps. */
     public int proposers() {
         return proposerIds.end();
     }
 
-    /** One more than the highest id of a configured learner: how many there are, unless ids are free in between. */
+    /** Returns the highest id of a configured learner plus one, which is the number of learners unless the ids have gaps. */
     public int learners() {
         return learnerIds.end();
     }
@@ -67,7 +70,7 @@ public record ClusterLayout(Ids acceptorIds, Ids proposerIds, Ids learnerIds, bo
         return nodes(acceptorIds, this::acceptor);
     }
 
-    /** Returns a node for each id below {@link #acceptors}, whether it is free or not. */
+    /** Returns a node for each id below {@link #acceptors}, including ids that no acceptor uses. */
     public List<NodeId> acceptorsById() {
         return nodes(Ids.below(acceptors()), this::acceptor);
     }
@@ -92,7 +95,7 @@ public record ClusterLayout(Ids acceptorIds, Ids proposerIds, Ids learnerIds, bo
         return List.copyOf(nodes);
     }
 
-    /** Returns how many learners make a majority; 0 where there is none. */
+    /** Returns how many learners make a majority, or 0 if the cluster has no learners. */
     public int learnerMajority() {
         return Math.min(learnerIds.count(), learnerIds.count() / 2 + 1);
     }

@@ -5,14 +5,14 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Stands for bytes where it is enough to tell them from others: the first 128 bits of their SHA-256.
+ * The first 128 bits of the SHA-256 of some bytes. A digest replaces the bytes where they only need to be compared.
  *
  * @param high the first 64 bits
- * @param low the next
+ * @param low the next 64 bits
  */
 public record Digest(long high, long low) {
 
-    /** What stands where there are no bytes. */
+    /** The placeholder that is used where there are no bytes to digest. */
     public static final Digest NONE = new Digest(0, 0);
 
     /** Returns the digest of some bytes. */

@@ -3,17 +3,17 @@ package io.synod.protocol;
 import java.util.Collection;
 
 /**
- * The ids of the nodes that play a role, 0 to {@link #MAX}; there may be gaps.
+ * The set of ids of the nodes that play one role. Ids range from 0 to {@link #MAX}, and the set may have gaps.
  *
- * @param low the ids below 64, as bits
- * @param high the others
+ * @param low the ids below 64, one bit each
+ * @param high the ids from 64 on, one bit each
  */
 public record Ids(long low, long high) {
 
     /** The highest id of a node. */
     public static final int MAX = 99;
 
-    /** Returns the ids from 0 to before {@code count}. */
+    /** Returns the ids from 0 to {@code count - 1}. */
     public static Ids below(int count) {
         if (count < 0 || count > MAX + 1) {
             throw new IllegalArgumentException("there are at most " + (MAX + 1) + " ids, not " + count);
@@ -23,7 +23,7 @@ public record Ids(long low, long high) {
                 : new Ids(-1, (1L << (count - Long.SIZE)) - 1);
     }
 
-    /** Returns these ids, each 0 to {@link #MAX}. */
+    /** Returns the set of the given ids, each of which must be between 0 and {@link #MAX}. */
     public static Ids of(Collection<Integer> ids) {
         Ids all = new Ids(0, 0);
         for (int id : ids) {
@@ -39,7 +39,7 @@ public record Ids(long low, long high) {
         return id < Long.SIZE ? new Ids(low | 1L << id, high) : new Ids(low, high | 1L << id);
     }
 
-    /** Returns these and the others. */
+    /** Returns the union of the two sets. */
     public Ids and(Ids others) {
         return new Ids(low | others.low, high | others.high);
     }
@@ -48,12 +48,12 @@ public record Ids(long low, long high) {
         return id >= 0 && id <= MAX && ((id < Long.SIZE ? low : high) >>> id & 1) != 0;
     }
 
-    /** How many there are. */
+    /** Returns the number of ids in the set. */
     public int count() {
         return Long.bitCount(low) + Long.bitCount(high);
     }
 
-    /** One more than the highest id; 0 for none. */
+    /** Returns the highest id plus one, or 0 if the set is empty. */
     public int end() {
         return high == 0 ? Long.SIZE - Long.numberOfLeadingZeros(low) : 2 * Long.SIZE - Long.numberOfLeadingZeros(high);
     }

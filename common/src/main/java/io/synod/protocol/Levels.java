@@ -1,11 +1,12 @@
 package io.synod.protocol;
 
 /**
- * The protocol levels that a build speaks: that of its own day, and the one before, so that a cluster is upgraded node by node. Nodes
- * write the level of the newest membership; the version byte of a datagram says which that is.
+ * The protocol levels that a build speaks. A build speaks its newest level and the level before it, so that a cluster can be upgraded
+ * one node at a time. A node sends at the level of the newest membership that it knows, and names that level in the version byte of
+ * each datagram.
  *
- * @param lowest what a node writes that knows no membership yet
- * @param highest the highest that can be read and written, and what a new log is formed with by default
+ * @param lowest the level at which a node sends while it knows no membership
+ * @param highest the highest level that the build can read and write; by default a new log is formed at this level
  */
 public record Levels(int lowest, int highest) {
 
@@ -15,7 +16,7 @@ public record Levels(int lowest, int highest) {
     /** The level from which values travel over links, and clients can ask for envelopes. */
     public static final int LINKS = 3;
 
-    /** What this build speaks. */
+    /** The levels that this build speaks. */
     public static final Levels OWN = new Levels(OLDEST, LINKS);
 
     public Levels {
@@ -25,12 +26,12 @@ public record Levels(int lowest, int highest) {
         }
     }
 
-    /** The levels as texts name them, such as {@code 2 and 3}. */
+    /** Returns the levels in words for use in messages, such as {@code 2 and 3}. */
     public String inWords() {
         return lowest == highest ? "only " + highest : lowest + " and " + highest;
     }
 
-    /** Returns whether a level can be read here. */
+    /** Returns whether {@code level} is one of these levels. */
     public boolean speaks(int level) {
         return level >= lowest && level <= highest;
     }

@@ -3,13 +3,13 @@ package io.synod.protocol;
 import java.util.HexFormat;
 
 /**
- * Names a log for as long as it exists: a hash of the membership that it was formed with.
+ * Identifies a log for as long as the log exists. The id is a hash of the membership that the log was formed with.
  *
  * @param value the hash; 0 only in {@link #UNKNOWN}
  */
 public record LogId(long value) {
 
-    /** Stands where the log is not known, or not yet formed. */
+    /** The placeholder for a log that is not known or not yet formed. */
     public static final LogId UNKNOWN = new LogId(0);
 
     private static final int HEX = 16;
@@ -18,7 +18,7 @@ public record LogId(long value) {
     /**
      * Reads what {@link #toString} writes.
      *
-     * @throws IllegalArgumentException if it is something else
+     * @throws IllegalArgumentException if the text is not a log id
      */
     public static LogId parse(String text) {
         return text.equals(UNKNOWN_TEXT) ? UNKNOWN : new LogId(Long.parseUnsignedLong(text, HEX));

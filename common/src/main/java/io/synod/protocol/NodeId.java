@@ -4,10 +4,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Whom a datagram is for, or came from. Configured nodes are named by type and id, and their incarnation is 0 here;
- * clients are many and unconfigured, so a client is named by its incarnation.
+ * Identifies the sender or the receiver of a datagram. A configured node is identified by its type and id, and its incarnation is 0 in
+ * this record. Clients are not configured and there may be many of them, so a client is identified by its incarnation.
  *
- * @param type what the node is
+ * @param type the type of the node
  * @param id its configured id, from 0; 0 for a client
  * @param incarnation 0 for a configured node; the incarnation of a client, never 0
  */
@@ -30,7 +30,7 @@ public record NodeId(NodeType type, int id, long incarnation) {
     /**
      * Reads the name of a configured node, such as {@code acceptor-3}, in any letter case.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the text is not such a name
      */
     public static NodeId parse(String text) {
         Matcher matcher = NAME.matcher(text.strip());
@@ -44,7 +44,7 @@ public record NodeId(NodeType type, int id, long incarnation) {
         throw new IllegalArgumentException("'" + text + "' is no node; must be a role and an id, such as acceptor-3");
     }
 
-    /** Names the client of an incarnation. */
+    /** Names the client that has the given incarnation. */
     public static NodeId client(long incarnation) {
         return new NodeId(NodeType.CLIENT, 0, incarnation);
     }

@@ -2,7 +2,10 @@ package io.synod.protocol;
 
 import java.util.Locale;
 
-/** What a process on the network is, and its usual ports. A replica hosts an acceptor, a proposer and a learner under one id. */
+/**
+ * The type of a process on the network, with the default ports of that type. A replica hosts an acceptor, a proposer and a learner
+ * under one id.
+ */
 public enum NodeType {
     ACCEPTOR(1, 7_700),
     PROPOSER(2, 7_600),
@@ -10,9 +13,9 @@ public enum NodeType {
     CLIENT(4, 7_900),
     REPLICA(5, 7_500);
 
-    /** How many ids a type may have: its usual ports are as many. */
+    /** How many ids a type may have. Each type has the same number of default ports, one for each id. */
     public static final int IDS_MAX = 100;
-    /** How far a process's usual HTTP port lies above its UDP port. */
+    /** How far the default HTTP port of a process lies above its UDP port. */
     public static final int HTTP_ABOVE_UDP = 1_000;
 
     private static final NodeType[] BY_CODE = {null, ACCEPTOR, PROPOSER, LEARNER, CLIENT, REPLICA};
@@ -52,17 +55,17 @@ public enum NodeType {
         };
     }
 
-    /** The usual UDP port of an id. */
+    /** Returns the default UDP port of the node of this type with the given id. */
     public int udpPort(int id) {
         return udpPortBase + id;
     }
 
-    /** The usual HTTP port of an id. */
+    /** Returns the default HTTP port of the node of this type with the given id. */
     public int httpPort(int id) {
         return udpPort(id) + HTTP_ABOVE_UDP;
     }
 
-    /** The name in lower case, as commands, properties, metrics and texts have it. */
+    /** Returns the name in lower case, as it appears in commands, properties, metrics and messages. */
     public String label() {
         return label;
     }

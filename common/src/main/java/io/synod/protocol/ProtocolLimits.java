@@ -6,34 +6,37 @@ public final class ProtocolLimits {
     /** The largest payload of a UDP datagram over IPv4, in bytes. */
     public static final int DATAGRAM_BYTES_MAX = 65_507;
 
-    /** The smallest datagram size that can be configured, in bytes: what every IPv4 host must take, less headers. */
+    /**
+     * The smallest datagram size that can be configured, in bytes. It is the size that every IPv4 host must accept, minus the headers.
+     */
     public static final int DATAGRAM_BYTES_MIN = 548;
 
-    /** What an Ethernet frame carries, less the headers of IPv4 and UDP, in bytes. */
+    /** The payload of an Ethernet frame minus the IPv4 and UDP headers, in bytes. */
     public static final int ETHERNET_DATAGRAM_BYTES = 1_472;
 
-    /** The largest value that is taken where nothing else is configured, in bytes. */
+    /** The default limit on the size of a value, in bytes. */
     public static final int VALUE_BYTES_USUAL = 1 << 20;
 
-    /** The largest value that can be configured, in bytes. */
+    /** The highest limit on the size of a value that can be configured, in bytes. */
     public static final int VALUE_BYTES_MAX = 16 << 20;
 
-    /** The largest message, in bytes: one value of the largest size, and what stands around it. */
+    /** The size of the largest message, in bytes. It has room for one value of the largest size and the fields around that value. */
     public static final int MESSAGE_BYTES_MAX = VALUE_BYTES_MAX + 4_096;
 
     /**
-     * The most bytes of entries that a submit is taken with, and that a batch holds: whatever carries them from there on (a
-     * forward, an accept, an accepted, a page that names all acceptors) is no larger than the largest message.
+     * The most bytes of entries that a submit or a batch may hold. The limit leaves room for the fields of any message that carries
+     * the entries further (a forward, an accept, an accepted, or a promise page that names all acceptors), so that no such message
+     * exceeds the largest message size.
      */
     public static final int BATCH_BYTES_MAX = MESSAGE_BYTES_MAX - 2_048;
 
-    /** How many entries one instance may hold: an entry's ordinal is part of a session's id. */
+    /** How many entries one instance may hold. There is a limit because an entry's ordinal is part of a session's id. */
     public static final int ENTRIES_MAX = 65_536;
 
     /** How many values one instance may hold. */
     public static final int VALUES_MAX = 1 << 20;
 
-    /** How long an idempotency key may be, in bytes; it has at least one. */
+    /** The maximum length of an idempotency key, in bytes. A key has at least one byte. */
     public static final int KEY_BYTES_MAX = 64;
 
     /** Learners keep the rolling hash at multiples of this many instances. */
@@ -42,10 +45,10 @@ public final class ProtocolLimits {
     /** How many rolling hashes a report carries at most. */
     public static final int HASHES_MAX = 64;
 
-    /** The highest instance that is taken from outside, so that sums with windows do not overflow. */
+    /** The highest instance that is accepted in input, so that adding a window to an instance cannot overflow. */
     public static final long INSTANCE_MAX = Long.MAX_VALUE >> 1;
 
-    /** The highest round of a ballot that is taken from outside, so that there is always a higher one. */
+    /** The highest ballot round that is accepted in input, so that a proposer can always draw a higher round. */
     public static final long ROUND_MAX = Long.MAX_VALUE >> 1;
 
     private ProtocolLimits() {}

@@ -1,8 +1,8 @@
 package io.synod.protocol;
 
 /**
- * The sizes of the quorums over {@code acceptors} acceptors. Any phase-1 quorum meets any phase-2 quorum, which is all
- * that safety asks (Howard, Malkhi, Spiegelman: Flexible Paxos, 2016).
+ * The sizes of the quorums over {@code acceptors} acceptors. Every phase-1 quorum intersects every phase-2 quorum, which is all that
+ * safety requires (Howard, Malkhi, Spiegelman: Flexible Paxos, 2016).
  *
  * @param acceptors how many acceptors the cluster has, 1 to {@link #ACCEPTORS_MAX}
  * @param phase1 how many promises make a phase-1 quorum
@@ -10,7 +10,7 @@ package io.synod.protocol;
  */
 public record Quorums(int acceptors, int phase1, int phase2) {
 
-    /** Sets of acceptors are kept as bits of an {@code int}. */
+    /** The most acceptors that a cluster may have, because sets of acceptors are kept as the bits of an {@code int}. */
     public static final int ACCEPTORS_MAX = 31;
 
     public Quorums {

@@ -1,43 +1,49 @@
 package io.synod.protocol;
 
 /**
- * The bounds of the session table, and of the idempotency keys that are remembered beside it. They stand in the genesis entry, so that every learner applies the same.
+ * The limits of the session table and of the table of idempotency keys. They are recorded in the genesis entry, so that every learner
+ * applies the same limits.
  *
- * @param sessionsMax how many sessions the table holds; at the limit the longest idle goes first
+ * @param sessionsMax how many sessions the table holds; when it is full, the session that has been idle for longest is dropped
  * @param windowMax the most values a session may have outstanding
- * @param expiryInstances after how many instances without an entry of its own a session expires, and a key is forgotten
- * @param keysMax how many idempotency keys are remembered; at the limit the longest unused goes first
+ * @param expiryInstances after how many instances without use a session expires and a key is forgotten
+ * @param keysMax how many idempotency keys are remembered; at the limit, the key that has been unused for longest is forgotten
  */
 public record SessionLimits(int sessionsMax, int windowMax, long expiryInstances, int keysMax) {
 
-    /** The smallest table that a cluster may be formed with; a client's own learner reckons with no more. */
+    /** The smallest session table that a cluster may be formed with. The learner inside a client assumes this size. */
     public static final int SESSIONS_FLOOR = 16_384;
 
-    /** The fewest keys that a cluster may remember: more than one instance has entries. */
+    /** The lowest limit on remembered keys that a cluster may have. It is enough for all the entries of one instance. */
     public static final int KEYS_FLOOR = 65_536;
 
-    /** The most, so that a snapshot stays of a size that a learner takes in its stride. */
+    /** The highest limit on remembered keys. It keeps snapshots small enough for a learner to handle easily. */
     public static final int KEYS_MAX = 1 << 21;
 
     /**
-     * The smallest limits that a cluster may be formed with. A client's own learner did not see the genesis entry, so it
-     * reckons with these: whatever it takes as delivered, a learner that knows the limits delivers too.
+     * The smallest limits that a cluster may be formed with. The learner inside a client has not seen the genesis entry, so it assumes
+     * these limits. Any value that it then considers delivered is also delivered by a learner that knows the real limits.
      */
     public static final SessionLimits FLOOR = new SessionLimits(SESSIONS_FLOOR, 16_384, 100_000, KEYS_FLOOR);
 
     /**
-     * How many bytes of one session's values, each with its length, are held at most until those before them are decided. A
-     * part of the log's format: what does not fit is dropped, at every learner alike. More than a client has under way.
+     * The most bytes of one session's values that a learner buffers while it waits for the session's earlier values to be decided.
+     * Each value counts with its length field. The limit is part of the log's format, because every learner must drop the same values
+     * when they do not fit. It is more than a client has in flight.
      */
     public static final int BUFFERED_BYTES_MAX = 32 << 20;
 
     /**
-     * The same over all sessions, each piece with {@link #BUFFERED_OVERHEAD_BYTES} more: above it the session that has waited longest ends. More
-     * than all clients submit until a lost message is sent again.
+     * The most bytes that a learner buffers for all sessions together, where each buffered piece of a block counts with
+     * {@link #BUFFERED_OVERHEAD_BYTES} more. Above this limit, the session that has waited longest is ended. The limit is more than
+     * all clients submit in the time until a lost message is sent again.
      */
     public static final int BUFFERED_TOTAL_BYTES_MAX = 64 << 20;
 
-    /** What a piece of buffered values counts beside its bytes, about what it takes in memory. */
+    /**
+     * The bytes that are counted for each buffered piece of a block in addition to its values. It is roughly the piece's overhead in
+     * memory.
+     */
     public static final int BUFFERED_OVERHEAD_BYTES = 128;
 
     public static final SessionLimits DEFAULT = new SessionLimits(65_536, 65_536, 1_000_000, 262_144);

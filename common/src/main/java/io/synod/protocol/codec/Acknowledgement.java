@@ -3,12 +3,12 @@ package io.synod.protocol.codec;
 import java.util.BitSet;
 
 /**
- * Tells the sender of a link which fragments have arrived, and so asks for the others.
+ * Tells the sending side of a link which fragments have arrived, so that it repeats the missing ones.
  *
- * @param next the lowest number that is missing
- * @param later which of the numbers from {@code next} on have arrived; not to be changed
- * @param sending the newest sending that has arrived
- * @param lossy whether a sending was missing or late since the last acknowledgement
- * @param bufferBytes how many bytes of datagrams can wait for the receiver, 1 or more
+ * @param next the lowest fragment number that is missing
+ * @param later one bit for each fragment number from {@code next} on, set if that fragment has arrived; must not be modified
+ * @param sending the {@linkplain LinkFragment#sending number of the newest transmission} that has arrived
+ * @param lossy whether a transmission was missing or late since the last acknowledgement
+ * @param bufferBytes the size of the receiver's buffer for datagrams, in bytes, 1 or more
  */
 public record Acknowledgement(long next, BitSet later, int sending, boolean lossy, int bufferBytes) {}

@@ -5,10 +5,13 @@ import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.SubmitRefused;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes that stand for enumerated fields. Written out, so that the order of an enum may change. */
+/** The wire codes of enumerated fields. They are listed explicitly, so that reordering an enum does not change the wire format. */
 final class Codes {
 
-    /** Stands in the place of the flag that a message has or asks for batches, where it has or asks for their envelopes. */
+    /**
+     * The third value of the flag that says whether a message carries or asks for batches. It means that the message carries or asks
+     * for only the envelopes of the batches.
+     */
     static final byte ENVELOPES = 2;
 
     private Codes() {}

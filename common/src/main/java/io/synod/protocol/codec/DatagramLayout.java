@@ -2,7 +2,7 @@ package io.synod.protocol.codec;
 
 import io.synod.protocol.seal.DatagramCipher;
 
-/** Where the fields of a datagram stand. All integers are big-endian. */
+/** The offsets and sizes of the fields of a datagram. All integers are big-endian. */
 final class DatagramLayout {
 
     /** "SYND". */
@@ -14,7 +14,7 @@ final class DatagramLayout {
     /** Frames are encrypted, and the check is an authentication tag. */
     static final int FLAG_SEALED = 1;
 
-    /** The key of a datagram that is not sealed. */
+    /** The key id of a datagram that is not sealed. */
     static final int KEY_NONE = 0;
 
     static final int MAGIC_AT = 0;
@@ -29,10 +29,13 @@ final class DatagramLayout {
     static final int MEMBERSHIP_AT = 36;
     static final int HEADER_BYTES = 40;
 
-    /** The CRC-32C over all before it; a sealed datagram has its authentication tag there. */
+    /** The size of the CRC-32C over all preceding bytes. A sealed datagram has its authentication tag in this place instead. */
     static final int CHECK_BYTES = 4;
 
-    /** Room is left for the longer of the two checks, so that what fits into a datagram does not depend on the keys. */
+    /**
+     * The room that is reserved for the check. It is the size of the longer of the two checks, so that the capacity of a datagram is
+     * the same with and without sealing.
+     */
     static final int CHECK_BYTES_MAX = DatagramCipher.TAG_BYTES;
 
     /** A frame's type (1 byte) and the length of its body (2 bytes). */
@@ -41,7 +44,7 @@ final class DatagramLayout {
     /** Hash (8 bytes), length of the message (4), length of a chunk (2), index of the chunk (4). */
     static final int FRAGMENT_HEADER_BYTES = 18;
 
-    /** Bounds how many chunks a message may have, whatever its sender says. */
+    /** The smallest chunk that a receiver accepts. It bounds how many chunks a message may have, whatever the sender claims. */
     static final int CHUNK_BYTES_MIN = 256;
 
     private DatagramLayout() {}

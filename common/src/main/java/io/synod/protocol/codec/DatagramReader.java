@@ -18,12 +18,12 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges and decodes datagrams, one after the other; what it answers about a datagram holds until the next. No bytes make it
- * throw. Not thread-safe.
+ * Validates and decodes datagrams, one at a time. Its accessors describe the current datagram until the next one is read. No input
+ * makes it throw. Not thread-safe.
  */
 public final class DatagramReader {
 
-    /** Members change, so nodes take messages that name any id that there can be. */
+    /** A layout that allows every possible id. Members can change, so nodes accept messages that name any id. */
     public static final ClusterLayout ANY_IDS =
             new ClusterLayout(Quorums.ACCEPTORS_MAX, Ids.MAX + 1, Ids.MAX + 1, false);
     private static final int BYTES_MIN = DatagramLayout.HEADER_BYTES + DatagramLayout.FRAME_BYTES;
@@ -57,7 +57,7 @@ public final class DatagramReader {
      *
      * @param clusterId the cluster whose datagrams are accepted
      * @param layout bounds the ids that messages may name
-     * @param levels what is spoken here
+     * @param levels the protocol levels that this node speaks
      */
     public DatagramReader(long clusterId, ClusterLayout layout, Levels levels) {
         this.clusterId = clusterId;
@@ -65,7 +65,7 @@ public final class DatagramReader {
         this.decoder = new MessageDecoder(layout);
     }
 
-    /** From now on takes sealed datagrams alone, or those in plain text alone, as at first. */
+    /** Sets whether the reader accepts only sealed datagrams or only plain-text datagrams. A new reader accepts only plain text. */
     public void expectSealed(boolean expected) {
         sealedExpected = expected;
         if (expected && sealed.length == 0) {
@@ -75,12 +75,12 @@ public final class DatagramReader {
     }
 
     /**
-     * Judges the header of a datagram, and the check if it is in plain text. A sealed one must be {@link #open opened} before
-     * anything of it is read but the header, of which nothing is sure until then.
+     * Validates the header of a datagram, and also the checksum if the datagram is in plain text. A sealed datagram must be
+     * {@link #open opened} before anything but its header is read, and until then the header cannot be trusted.
      *
-     * @param datagram the bytes from position to limit; both are left as they are, the byte order becomes big-endian. They
-     *     must not change while the datagram is read
-     * @return null if acceptable, or the reason why not
+     * @param datagram the bytes from position to limit, which must not change while the datagram is read. Position and limit are left
+     *     as they are, and the byte order is set to big-endian
+     * @return null if the datagram is acceptable, otherwise the reason for rejecting it
      */
     public @Nullable RejectReason readHeader(ByteBuffer datagram) {
         buffer = datagram.order(ByteOrder.BIG_ENDIAN);
@@ -134,15 +134,16 @@ public final class DatagramReader {
     }
 
     /**
-     * Opens a sealed datagram whose header was acceptable; all that is read from then on is what its sender wrote.
+     * Authenticates and decrypts a sealed datagram whose header was acceptable. If that succeeds, everything that is read afterwards
+     * is what the sender wrote.
      *
-     * @param cipher that of the sender whom the header names
-     * @param receiver this node, as {@link DatagramCipher#receiverBytes} says
-     * @return whether it opens
+     * @param cipher the cipher of the sender that the header names
+     * @param receiver this node, as encoded by {@link DatagramCipher#receiverBytes}
+     * @return whether the authentication tag is valid
      */
     public boolean open(DatagramCipher cipher, byte[] receiver) {
         int length = end - start + DatagramCipher.TAG_BYTES;
-        // The cipher is fast on arrays alone, and opens from one into another.
+        // The datagram is copied, because the cipher is fast only on arrays, and decrypts from one array into another.
         buffer.get(start, sealed, 0, length);
         if (!cipher.open(sealed, DatagramLayout.HEADER_BYTES, end - start, sequence(), receiver, opened.array())) {
             return false;
@@ -172,7 +173,7 @@ public final class DatagramReader {
         return senderType;
     }
 
-    /** The sender's id, any number. */
+    /** The sender's id. It has not been validated, so it may be any number. */
     public int senderId() {
         return buffer.getInt(start + DatagramLayout.SENDER_ID_AT);
     }
@@ -187,7 +188,10 @@ public final class DatagramReader {
         return level;
     }
 
-    /** Whether the datagram is of a level that is not spoken here: only what is the same at every level is read of it. */
+    /**
+     * Returns whether the datagram has a protocol level that this node does not speak. Only the parts of such a datagram that are the
+     * same at every level are read.
+     */
     public boolean isOfOtherLevel() {
         return !levels.speaks(level);
     }
@@ -197,7 +201,7 @@ public final class DatagramReader {
         return buffer.getInt(start + DatagramLayout.MEMBERSHIP_AT);
     }
 
-    /** The datagram's sequence, 1 or more. */
+    /** The datagram's sequence number, 1 or more. */
     public long sequence() {
         return buffer.getLong(start + DatagramLayout.SEQUENCE_AT);
     }
@@ -205,7 +209,7 @@ public final class DatagramReader {
     /**
      * Decodes all messages and fragments of a datagram whose header was acceptable.
      *
-     * @return null if all of it is acceptable, or the reason why none of it is
+     * @return null if everything is acceptable, otherwise the reason for rejecting the whole datagram
      */
     public @Nullable RejectReason readMessages() {
         RejectReason rejected = readFrames();
@@ -289,31 +293,31 @@ public final class DatagramReader {
         return null;
     }
 
-    /** Whether the datagram is shorter than one that holds nothing but a message. */
+    /** Returns whether this datagram is shorter than a datagram that holds only {@code message}. */
     public boolean isShorterThan(Message message) {
         return end - start < BYTES_MIN + MessageSize.of(message);
     }
 
-    /** The messages of the datagram, in order; the list is used again for the next. */
+    /** The messages of the datagram, in order. The list is reused for the next datagram. */
     public List<Message> messages() {
         return messages;
     }
 
-    /** What the datagram holds for the link from its sender; the object is used again for the next. */
+    /** The frames of the datagram that belong to the link from its sender. The object is reused for the next datagram. */
     public LinkFrames linkFrames() {
         return linkFrames;
     }
 
-    /** How many fragments that are named by a hash the datagram holds, beside its messages. */
+    /** Returns how many fragments of a {@link LargeMessage} the datagram holds. The fragments of a link are not counted. */
     public int fragmentCount() {
         return fragmentCount;
     }
 
     /**
-     * Decodes a message joined from fragments.
+     * Decodes a message that was reassembled from fragments. If it is acceptable, {@link #messages} then holds only this message.
      *
-     * @param joined its type, then its body; what is decoded shares its array
-     * @return null if acceptable, and {@link #messages} then holds this message alone, or the reason why not
+     * @param joined the message's type, then its body; the decoded message shares this array
+     * @return null if the message is acceptable, otherwise the reason for rejecting it
      */
     public @Nullable RejectReason readJoined(Bytes joined) {
         messages.clear();

@@ -18,10 +18,10 @@ public final class DatagramWriter {
     private int membershipNumber;
 
     /**
-     * Makes a writer of datagrams as large as its buffer.
+     * Creates a writer whose datagrams are at most as large as its buffer.
      *
-     * @param buffer at least {@link io.synod.protocol.ProtocolLimits#DATAGRAM_BYTES_MIN} bytes; on the heap, with all of its
-     *     array, where datagrams are to be sealed
+     * @param buffer at least {@link io.synod.protocol.ProtocolLimits#DATAGRAM_BYTES_MIN} bytes. If datagrams are to be sealed, it must
+     *     be a heap buffer that spans its whole array
      */
     public DatagramWriter(SenderHeader sender, ByteBuffer buffer) {
         this.sender = sender;
@@ -29,7 +29,10 @@ public final class DatagramWriter {
         begin();
     }
 
-    /** Begins a new datagram, as {@link #begin()}, and from there on tells this number, and speaks the level, of a membership. */
+    /**
+     * Begins a new datagram, like {@link #begin()}. This datagram and all later ones carry the number of the given membership, and are
+     * written at its protocol level.
+     */
     public void begin(Membership newest) {
         level = newest.level();
         membershipNumber = newest.number();
@@ -38,8 +41,7 @@ public final class DatagramWriter {
 
     /** Begins a new datagram; what was written before is gone. */
     public void begin() {
-        // What does not change from one datagram to the next stands there already, but 40 bytes are cheaper written than
-        // reasoned about.
+        // The unchanging fields are still in the buffer, but rewriting all 40 bytes is cheap, and simpler than tracking what changed.
         buffer.clear();
         buffer.putInt(DatagramLayout.MAGIC)
                 .put((byte) level)
@@ -73,12 +75,12 @@ public final class DatagramWriter {
         return true;
     }
 
-    /** Adds a fragment of a link if there is room, as there is in an empty datagram; returns whether there was. */
+    /** Adds a fragment of a link if there is room, and returns whether there was. An empty datagram always has room. */
     public boolean append(LinkFragment fragment, EncodedMessage message) {
         return LinkFrames.write(fragment, message, buffer);
     }
 
-    /** The same for an acknowledgement. */
+    /** Adds an acknowledgement of a link if there is room, and returns whether there was. */
     public boolean append(Acknowledgement acknowledgement) {
         return LinkFrames.write(acknowledgement, buffer);
     }
@@ -102,7 +104,7 @@ public final class DatagramWriter {
         large.writeTo(buffer, from, length);
     }
 
-    /** How many fragments carry a large message. */
+    /** Returns how many fragments are needed to carry a large message. */
     public int fragmentCount(LargeMessage large) {
         return DatagramLayout.chunkCount(large.length(), DatagramLayout.chunkOf(buffer.capacity()));
     }
@@ -117,7 +119,7 @@ public final class DatagramWriter {
         return size <= messageBytesMax(datagramBytesMax);
     }
 
-    /** Completes the datagram in plain text and returns it, from position to limit, until {@link #begin} is called. */
+    /** Completes the datagram in plain text and returns it, from position to limit. It is valid until {@link #begin} is called. */
     public ByteBuffer finish(long sequence) {
         int end = buffer.position();
         buffer.putLong(DatagramLayout.SEQUENCE_AT, sequence);
@@ -130,11 +132,11 @@ public final class DatagramWriter {
     }
 
     /**
-     * Completes the datagram, seals it, and returns it, from position to limit, until {@link #begin} is called.
+     * Completes and seals the datagram and returns it, from position to limit. It is valid until {@link #begin} is called.
      *
-     * @param receiver whom it is for, as {@link DatagramCipher#receiverBytes} says
+     * @param receiver the destination, as encoded by {@link DatagramCipher#receiverBytes}
      */
-    @SuppressWarnings("ByteBufferBackingArray") // with all of its array, as the constructor asks for
+    @SuppressWarnings("ByteBufferBackingArray") // the constructor requires a buffer that spans its whole array
     public ByteBuffer finishSealed(long sequence, DatagramCipher cipher, byte[] receiver) {
         int end = buffer.position();
         buffer.put(DatagramLayout.FLAGS_AT, (byte) DatagramLayout.FLAG_SEALED)

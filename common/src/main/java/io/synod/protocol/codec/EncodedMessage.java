@@ -11,11 +11,11 @@ import io.synod.protocol.message.Submit;
 import java.nio.ByteBuffer;
 
 /**
- * A message as a link carries it: its type, then its body. The batch at its end is not copied, so that a message costs
- * little memory while it waits for several links.
+ * A message as a link carries it: its type, then its body. The batch at its end is not copied, so that a message costs little memory
+ * while it waits for several links.
  *
  * @param head the type and the fields
- * @param tail the batch; empty if the head has everything
+ * @param tail the batch; empty if the head holds the whole message
  */
 public record EncodedMessage(Bytes head, Bytes tail) {
 

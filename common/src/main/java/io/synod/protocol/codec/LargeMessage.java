@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The encoding of a message that does not fit into a datagram, to be carried in fragments. One object serves for one
- * message after the other, and encodes a message that goes to several destinations once. Not thread-safe.
+ * The encoding of a message that does not fit into a datagram and is sent in fragments. One object is reused for successive messages.
+ * A message that goes to several destinations is encoded only once. Not thread-safe.
  */
 public final class LargeMessage {
 
@@ -29,7 +29,7 @@ public final class LargeMessage {
      * @throws IllegalArgumentException if it is larger than {@link ProtocolLimits#MESSAGE_BYTES_MAX}: roles make no such
      *     message
      */
-    @SuppressWarnings("ReferenceEquality") // the very same message, for the next destination
+    @SuppressWarnings("ReferenceEquality") // detects the same message object, sent to another destination
     public void encode(Message message, int size, int level) {
         if (message == encoded) {
             return;
@@ -53,7 +53,7 @@ public final class LargeMessage {
         }
     }
 
-    /** Forgets the message, and the memory that it took if that was much. */
+    /** Forgets the message, and releases its buffer if the buffer is large. */
     public void clear() {
         encoded = null;
         if (array.length > KEPT_BYTES_MAX) {
@@ -62,8 +62,8 @@ public final class LargeMessage {
     }
 
     /**
-     * Returns the fragment with which the next sending begins. Each begins elsewhere, spread evenly by the golden ratio, so
-     * that a receiver whose buffer overflows does not lose the same fragments each time.
+     * Returns the index of the fragment with which the next transmission begins. Each transmission begins at another fragment, spread
+     * evenly by the golden ratio, so that a receiver whose buffer overflows does not lose the same fragments each time.
      */
     public int nextStart(int fragmentCount) {
         long spread = (sendings++ * 0x9E3779B97F4A7C15L) >>> 32;

@@ -9,12 +9,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frames of a datagram that belong to the link between its sender and its receiver: fragments, an acknowledgement,
- * and times. An object holds those that were read from one datagram, until the next is read. Not thread-safe.
+ * The frames of a datagram that belong to the link between its sender and its receiver: fragments, an acknowledgement, and timestamps.
+ * An object holds the frames of one datagram until the next datagram is read. Not thread-safe.
  */
 public final class LinkFrames {
 
-    /** Stands for an echo where there is nothing to echo. */
+    /** The value of the echo field when the sender has no timestamp to echo. */
     public static final int NO_ECHO = 0;
 
     private static final int TIMES = 123;
@@ -26,7 +26,7 @@ public final class LinkFrames {
     private static final int FRAGMENT_BYTES = 8 + 2 + 4 + 1 + 4 + 2 + 4;
     private static final int TIMES_FRAME_BYTES = DatagramLayout.FRAME_BYTES + TIMES_BYTES;
 
-    /** Leaves room for sums with lengths of messages. */
+    /** The highest fragment number that is accepted, so that adding the length of a message to it cannot overflow. */
     private static final long NUMBER_MAX = Long.MAX_VALUE >> 1;
 
     private final List<LinkFragment> fragments = new ArrayList<>();
@@ -39,13 +39,13 @@ public final class LinkFrames {
 
     LinkFrames() {}
 
-    /** Returns how many bytes of a message a fragment carries, so that it fills a datagram together with the times. */
+    /** Returns how many bytes of a message a fragment carries, so that the fragment and the timestamps together fill a datagram. */
     public static int chunkBytes(int datagramBytesMax) {
         return DatagramLayout.roomOf(datagramBytesMax) - DatagramLayout.FRAME_BYTES - FRAGMENT_BYTES
                 - TIMES_FRAME_BYTES;
     }
 
-    /** The fragments, in order; the list is used again for the next datagram. */
+    /** The fragments, in order. The list is reused for the next datagram. */
     public List<LinkFragment> fragments() {
         return fragments;
     }
@@ -64,12 +64,14 @@ public final class LinkFrames {
         return hasTimes;
     }
 
-    /** The sender's clock, in microseconds that wrap around. */
+    /** The sender's clock in microseconds. The value wraps around. */
     public int stampMicros() {
         return stampMicros;
     }
 
-    /** A stamp of the receiver plus the time for which the sender held it, or {@link #NO_ECHO}. */
+    /**
+     * An earlier timestamp of this datagram's receiver, plus the time for which the sender held that timestamp, or {@link #NO_ECHO}.
+     */
     public int echoMicros() {
         return echoMicros;
     }
@@ -84,7 +86,7 @@ public final class LinkFrames {
         hasTimes = false;
     }
 
-    /** Reads the frame whose body {@code in} is set to; returns null if it is acceptable, or the reason why not. */
+    /** Reads the frame whose body is in {@code in}. Returns null if the frame is acceptable, otherwise the reason for rejecting it. */
     @Nullable
     RejectReason read(int code, WireReader in, ByteBuffer datagram, int body) {
         if (code == FRAGMENT) {
@@ -136,7 +138,7 @@ public final class LinkFrames {
                 && fragment.index() < LinkFragment.count(fragment.messageBytes(), fragment.chunkBytes());
     }
 
-    /** Writes a fragment, if there is room for it and for the times; returns whether there is. */
+    /** Writes a fragment if there is room for it and for the timestamps, and returns whether there was room. */
     static boolean write(LinkFragment fragment, EncodedMessage message, ByteBuffer out) {
         if (!begin(FRAGMENT, FRAGMENT_BYTES + fragment.length(), TIMES_FRAME_BYTES, out)) {
             return false;
@@ -148,7 +150,7 @@ public final class LinkFrames {
         return true;
     }
 
-    /** The same for an acknowledgement. */
+    /** Writes an acknowledgement if there is room for it and for the timestamps, and returns whether there was room. */
     static boolean write(Acknowledgement answer, ByteBuffer out) {
         byte[] later = answer.later().toByteArray();
         if (!begin(ACKNOWLEDGEMENT, ACKNOWLEDGEMENT_BYTES + later.length, TIMES_FRAME_BYTES, out)) {
@@ -159,7 +161,7 @@ public final class LinkFrames {
         return true;
     }
 
-    /** Writes the times, if there is room for them; returns whether there is. */
+    /** Writes the timestamps if there is room for them, and returns whether there was room. */
     static boolean writeTimes(int stampMicros, int echoMicros, ByteBuffer out) {
         if (!begin(TIMES, TIMES_BYTES, 0, out)) {
             return false;

@@ -54,12 +54,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the bodies of messages and judges every field: what it returns can be used as an index or a bound without a
+ * Decodes the bodies of messages and validates every field, so that a decoded field can be used as an index or a bound without a
  * further check. Not thread-safe.
  */
 final class MessageDecoder {
 
-    /** Bounds of lists that the layout of the cluster does not bound. */
+    /** The maximum length of those lists whose length the cluster's layout does not bound. */
     private static final int HELD_MAX = 65_535;
 
     private final int proposers;
@@ -71,7 +71,9 @@ final class MessageDecoder {
         this.acceptors = Math.min(layout.acceptors(), Quorums.ACCEPTORS_MAX);
     }
 
-    /** Returns the message whose body is what {@code in} holds, or null if {@link WireReader#rejected} says why not. */
+    /**
+     * Decodes the message whose body is in {@code in}. Returns null if it is invalid, and {@link WireReader#rejected} then says why.
+     */
     @Nullable
     Message decode(MessageType type, int level, WireReader in) {
         Message message =
@@ -124,7 +126,7 @@ final class MessageDecoder {
         return new RegisterLearner(logId, delivered, contents > 0, contents == Codes.ENVELOPES);
     }
 
-    /** Reads 0 for votes alone, 1 for batches, or {@link Codes#ENVELOPES}. */
+    /** Reads the contents flag, which is 0 for votes only, 1 for batches, or {@link Codes#ENVELOPES}. */
     private static int contents(int level, WireReader in) {
         int code = in.getUnsignedByte();
         in.require(code <= (level >= Levels.LINKS ? Codes.ENVELOPES : 1));
@@ -201,7 +203,7 @@ final class MessageDecoder {
                         nearlyFull);
     }
 
-    /** Any end is taken, however far: the answer is bounded by who gives it. */
+    /** Reads a resend request. Its range may be of any length, because the acceptor bounds its answer. */
     private static ResendRequest repeat(int level, WireReader in) {
         long first = first(in);
         long last = in.getLong();
@@ -240,7 +242,7 @@ final class MessageDecoder {
         return new TrimRequest(logId, instance, ids(in), goneNanos);
     }
 
-    /** Ids by rising number. */
+    /** Reads a list of ids, which must be in ascending order. */
     private static List<Integer> ids(WireReader in) {
         int count = in.requireCount(in.getUnsignedShort(), HELD_MAX, Short.BYTES);
         List<Integer> ids = new ArrayList<>(count);
@@ -345,7 +347,7 @@ final class MessageDecoder {
         int proposerId = in.getInt();
         long incarnation = in.getLong();
         Ballot last = lastBallot;
-        // Nearly all messages name the leader's ballot: one object serves for all of them.
+        // Nearly all messages name the leader's ballot, so the last decoded object is reused.
         if (last.round() == round && last.proposerId() == proposerId && last.incarnation() == incarnation) {
             return last;
         }
@@ -369,7 +371,7 @@ final class MessageDecoder {
         return id;
     }
 
-    /** Bytes that whoever takes them may have to send on, in a message that says more of them. */
+    /** Reads a batch. Its length is limited because the receiver may have to pass it on in a message with more fields. */
     private static Bytes batch(WireReader in, int length) {
         in.require(length <= ProtocolLimits.BATCH_BYTES_MAX);
         return in.getBytes(length);
@@ -381,7 +383,7 @@ final class MessageDecoder {
         return client;
     }
 
-    /** An instance, or 0 for none. */
+    /** Reads an instance, or 0 for none. */
     private static long instance(WireReader in) {
         long instance = in.getLong();
         in.require(instance >= 0 && instance <= ProtocolLimits.INSTANCE_MAX);

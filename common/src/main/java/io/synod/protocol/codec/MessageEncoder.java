@@ -47,7 +47,7 @@ import io.synod.protocol.message.Trimmed;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Writes the bodies of messages, as {@code docs/wire-format.md} draws them. */
+/** Writes the bodies of messages, as {@code docs/wire-format.md} specifies them. */
 final class MessageEncoder {
 
     private MessageEncoder() {}

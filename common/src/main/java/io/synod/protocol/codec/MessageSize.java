@@ -102,12 +102,12 @@ public final class MessageSize {
         };
     }
 
-    /** Returns how many bytes a promise takes that names so many acceptors and reports nothing. */
+    /** Returns the size in bytes of a promise page that names the given number of acceptors and has no entries. */
     public static int ofEmptyPromise(int acceptors) {
         return PROMISE_FIXED + acceptors * STORAGE_ID;
     }
 
-    /** Returns how many bytes an entry adds to a promise, so that pages can be cut to a datagram. */
+    /** Returns how many bytes an entry adds to a promise page, so that pages can be sized to fit a datagram. */
     public static int ofEntry(AcceptedEntry entry) {
         return ACCEPTED_ENTRY_FIXED + entry.value().length();
     }

@@ -75,7 +75,7 @@ public enum MessageType {
     READ_QUESTION(35, ReadQuestion.class),
     READ_ANSWER(36, ReadAnswer.class);
 
-    /** Stands in a frame that holds a part of a message instead of a message. */
+    /** The type code of a frame that holds a fragment of a message instead of a whole message. */
     public static final int FRAGMENT_CODE = 127;
 
     private static final int RETIRED_FIRST = 29;
@@ -111,15 +111,18 @@ public enum MessageType {
     }
 
     /**
-     * Returns whether a code is that of a message which only earlier builds of protocol level 2 send. Receivers pass
-     * over it, because the other messages of its datagram are good. Level 3 uses the last of these codes for
-     * {@link ClockReading}, so that its builds which know no time pass over that message too.
+     * Returns whether a code belongs to a message that only earlier builds of protocol level 2 send. Receivers skip such a message,
+     * because the other messages of its datagram are valid. Level 3 uses the last of these codes for {@link ClockReading}, so that
+     * level-3 builds that predate the log's time skip that message too.
      */
     static boolean isRetired(int code, int level) {
         return code >= RETIRED_FIRST && code <= RETIRED_LAST && (level < Levels.LINKS || code != CLOCK_READING.code);
     }
 
-    /** Returns whether a message never changes, whatever the level: what nodes find out with which level the others speak. */
+    /**
+     * Returns whether this message has the same format at every protocol level. Nodes use these messages to find out which level other
+     * nodes speak.
+     */
     boolean isOfEveryLevel() {
         return this == ECHO || this == ECHO_REPLY;
     }

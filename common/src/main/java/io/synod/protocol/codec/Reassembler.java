@@ -11,29 +11,35 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts messages together from fragments. Fragments are told apart by the hash and the length of their message and by the
- * length of a chunk, so fragments of a repeat, also by another node, complete each other. A client's complete its own messages alone: a
- * hash of 64 bits keeps nobody who is free to choose what he sends from finding two messages of one name. Not thread-safe.
+ * Reassembles messages from fragments. A fragment is matched to its message by the message's hash and length and by the chunk length.
+ * So the fragments of a retransmission fill the gaps of an earlier transmission, even if another node sends them. A client's fragments
+ * complete only that client's messages, because a sender that is free to choose its bytes can find two messages with the same 64-bit
+ * hash. Not thread-safe.
  *
- * <p>Bounded in messages and in bytes. What is incomplete counts against the sender of its first fragment; clients have half
- * of the room together and a quarter each. Where there is no room, a message goes of which no fragment came for a while, of the
- * same sender first; if there is none, the new one is not taken. So nobody's claims can keep what others are sending from
- * being completed, and what a sender sends at once beyond its room cannot keep all of it from being completed.
+ * <p>The room is bounded in messages and in bytes. An incomplete message counts against the sender of its first fragment. All clients
+ * together may use half of the room, and each client a quarter. When a new message does not fit, a message that has received no
+ * fragment for a while is dropped, preferably one of the same sender. If there is no such message, the new message is refused. So no
+ * sender can block the messages of others by claiming room, and a sender that sends more than its share at once still gets some of its
+ * messages completed.
  */
 public final class Reassembler {
 
-    /** What came of a fragment. */
+    /** The result of adding a fragment. */
     public enum Outcome {
         INCOMPLETE,
-        /** There is no room for the message: what others are sending fills it. */
+        /** There is no room for the message, because other incomplete messages fill it. */
         NO_ROOM,
         /** {@link #joined} holds the message. */
         JOINED,
-        /** All fragments are there, but they are not those of the message that they name: all were dropped. */
+        /** All fragments arrived, but the joined bytes do not have the hash that the fragments name. The message was dropped. */
         HASH_MISMATCH
     }
 
-    /** @param client whose fragments alone are meant; null for those of all nodes that are configured */
+    /**
+     * Identifies an incomplete message.
+     *
+     * @param client the only client whose fragments count for the message; null if the fragments of all configured nodes count
+     */
     private record Key(@Nullable NodeId client, long hash, int length, int chunkBytes) {}
 
     private static final class Partial {
@@ -51,10 +57,13 @@ public final class Reassembler {
         }
     }
 
-    /** After so long without a further fragment a message has to make room for one that is being sent. */
+    /** A message that has received no fragment for this long may be dropped to make room for a new message. */
     private static final long LIVE_NANOS = 1_000_000_000L;
 
-    /** The same for one of the same sender, which sends what it repeats under another hash. */
+    /**
+     * A message that has received no fragment for this long may be dropped to make room for a new message of the same sender. The time
+     * is shorter because the sender may be repeating the contents under another hash.
+     */
     private static final long OWN_LIVE_NANOS = 50_000_000L;
 
     private final int messagesMax;
@@ -68,9 +77,9 @@ public final class Reassembler {
     private Bytes joined = Bytes.EMPTY;
 
     /**
-     * Makes an empty one.
+     * Creates an empty reassembler.
      *
-     * @param bytesMax at least the largest message
+     * @param bytesMax the room in bytes; at least the size of the largest message
      * @param untouchedNanosMax after how long without a further fragment a message is given up
      */
     public Reassembler(int messagesMax, long bytesMax, long untouchedNanosMax) {
@@ -79,7 +88,7 @@ public final class Reassembler {
         this.untouchedNanosMax = untouchedNanosMax;
     }
 
-    /** Takes a fragment that {@link DatagramReader} has judged, and that {@code sender} said. */
+    /** Adds a fragment that came from {@code sender} and that {@link DatagramReader} has validated. */
     public Outcome add(DatagramReader datagram, int fragment, NodeId sender, long nowNanos) {
         return add(
                 sender,
@@ -128,7 +137,7 @@ public final class Reassembler {
         return joined;
     }
 
-    /** Gives up messages that were untouched for too long. */
+    /** Drops the messages that have received no fragment for too long. */
     public void expire(long nowNanos) {
         while (!partials.isEmpty()) {
             Partial oldest = partials.firstEntry().getValue();
@@ -186,7 +195,10 @@ public final class Reassembler {
         return sender.type() == NodeType.CLIENT;
     }
 
-    /** Whether one more message and those of some senders have their share of the room; a message alone always has. */
+    /**
+     * Returns whether a new message and the incomplete messages that match {@code ofThem} together fit into {@code 1 / share} of the
+     * room. If no message matches, the new message always fits.
+     */
     private boolean fits(Predicate<Partial> ofThem, int length, int share) {
         int messages = 0;
         long messageBytes = 0;
@@ -199,7 +211,7 @@ public final class Reassembler {
         return messages == 0 || (messages < messagesMax / share && messageBytes + length <= bytesMax / share);
     }
 
-    /** The one untouched for longest among some. */
+    /** Returns the key of the matching message that has gone longest without a fragment, or null if no message matches. */
     private @Nullable Key oldest(Predicate<Partial> amongThem) {
         for (Map.Entry<Key, Partial> entry : partials.entrySet()) {
             if (amongThem.test(entry.getValue())) {

@@ -8,37 +8,40 @@ public enum RejectReason {
     TOO_SHORT,
     /** More bytes than a datagram can have. */
     TOO_LONG,
-    /** Not a datagram of this protocol. */
+    /** The datagram does not begin with this protocol's magic number. */
     MAGIC,
-    /** A protocol level that is not spoken here any more, or not yet. */
+    /** The datagram has a protocol level that is too old or too new for this node. */
     VERSION,
     /** A flag that is not known here. */
     FLAGS,
-    /** In plain text, where only sealed ones are heard. */
+    /** The datagram is in plain text, but this node accepts only sealed datagrams. */
     UNSEALED,
-    /** Sealed, where there is no key. */
+    /** The datagram is sealed, but this node has no key. */
     SEALED,
-    /** Another cluster's. */
+    /** The datagram belongs to another cluster. */
     CLUSTER,
     /** Sealed with a key that is not in the ring of this node. */
     KEY_ID,
-    /** The check over the bytes does not match: corrupt or cut. */
+    /** The checksum does not match, so the datagram is corrupt or truncated. */
     CHECKSUM,
-    /** The sender's type is not known, or nodes of this type are not heard here. */
+    /** The sender's type is unknown, or this node does not accept datagrams from nodes of that type. */
     SENDER_TYPE,
     /** No node of that type and id is configured. */
     SENDER_ID,
-    /** An incarnation or sequence that no sender draws. */
+    /** The header has an incarnation, sequence number or membership number that no sender would use. */
     HEADER_FIELD,
     /** The node's own datagram came back, or another process claims its name. */
     OWN,
-    /** Sealed by one who is not known here, more of whom came than were looked at. */
+    /** The datagram is sealed by an unknown sender, and was not opened because too many datagrams of unknown senders arrived. */
     NOT_TRIED,
-    /** The seal does not open: forged, corrupt, cut, meant for another node, or by one who has another key of that id. */
+    /**
+     * The authentication tag is wrong. The datagram is forged, corrupt, truncated, meant for another node, or sealed with a different
+     * key that has the same id.
+     */
     SEAL,
-    /** The sender's incarnation is one that was left for another (rule S11). */
+    /** The sender's incarnation has been replaced by a newer one (rule S11). */
     LEFT_INCARNATION,
-    /** The sequence was seen before, or lies too far back to tell (rule S11). */
+    /** The sequence number was seen before, or is too old to be checked (rule S11). */
     REPLAYED,
     /** A message type that is not known. */
     MESSAGE_TYPE,
@@ -46,23 +49,23 @@ public enum RejectReason {
     MESSAGE_LENGTH,
     /** A field outside its range. */
     MESSAGE_FIELD,
-    /** The sender's incarnation has not yet said back a token of this node. */
+    /** The sender's incarnation has not yet answered a challenge of this node. */
     NOT_ADMITTED,
-    /** The sender knows a newer membership than this node, which asks it for that first. */
+    /** The sender knows a newer membership than this node. This node asks the sender for that membership first. */
     OLD_MEMBERSHIP,
-    /** The sender is an acceptor of a former log, which the cluster's own continues. */
+    /** The sender is an acceptor of a former log, which the cluster's present log continues. */
     ENDED_LOG,
-    /** A token that this node did not give, or gave too long ago. */
+    /** A token that this node did not issue, or issued too long ago. */
     TOKEN,
-    /** A node of the sender's type may not say this. */
+    /** A node of the sender's type may not send this message. */
     NO_RIGHT,
     /** No role of this node takes this message. */
     NO_RECEIVER,
     /** A fragment that does not fit its message. */
     FRAGMENT,
-    /** A fragment of a message for which there is no room beside those that others are sending. */
+    /** There is no room to reassemble the fragment's message, because other incomplete messages fill the room. */
     FRAGMENT_ROOM,
-    /** A message joined from fragments is not the one that they name. */
+    /** A reassembled message does not have the hash that its fragments name. */
     FRAGMENT_HASH;
 
     private final String tag = name().toLowerCase(Locale.ROOT);

@@ -3,7 +3,7 @@ package io.synod.protocol.codec;
 import io.synod.protocol.NodeType;
 
 /**
- * What the header of every datagram of a sender says.
+ * The header fields that are the same in every datagram of a sender.
  *
  * @param clusterId names the cluster
  * @param type the sender's type

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cursor over bytes from outside. It never throws: what is read beyond the end is zero, and the first thing that does
- * not fit is remembered as the reason of the rejection.
+ * A cursor over untrusted bytes. It never throws. A read beyond the end returns zero, and the first error is remembered as the reason
+ * for rejecting the input.
  */
 final class WireReader {
 
@@ -16,7 +16,7 @@ final class WireReader {
     private int limit;
     private @Nullable RejectReason rejected;
 
-    /** Reads from {@code from} to {@code to} of a buffer that is used again later: bytes are copied out of it. */
+    /** Starts reading the range {@code from} to {@code to} of a buffer. The buffer will be reused, so bytes are copied out of it. */
     void reset(ByteBuffer buffer, int from, int to) {
         in = buffer;
         owned = null;
@@ -25,7 +25,7 @@ final class WireReader {
         rejected = null;
     }
 
-    /** Reads bytes that stay: what is read shares their array. */
+    /** Starts reading immutable bytes. They are not copied, so the results share their array. */
     void reset(Bytes bytes) {
         in = bytes.buffer();
         owned = bytes;
@@ -118,7 +118,10 @@ final class WireReader {
         return getBytes(remaining());
     }
 
-    /** Returns {@code count} if as many items of at least {@code itemBytes} can follow, or else rejects and returns 0. */
+    /**
+     * Returns {@code count} if it is at most {@code countMax} and that many items of at least {@code itemBytes} fit into the remaining
+     * bytes. Otherwise rejects the input and returns 0.
+     */
     int requireCount(int count, int countMax, int itemBytes) {
         if (count < 0 || count > countMax || (long) count * itemBytes > remaining()) {
             reject(RejectReason.MESSAGE_LENGTH);

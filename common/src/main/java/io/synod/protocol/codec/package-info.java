@@ -1,6 +1,6 @@
 /**
- * Messages to bytes and back. What comes from outside is judged: every reader answers decoded or a {@link
- * io.synod.protocol.codec.RejectReason}, and never throws. {@code docs/wire-format.md} draws the bytes.
+ * Encodes and decodes messages. All input is validated: every reader returns either the decoded result or a
+ * {@link io.synod.protocol.codec.RejectReason}, and never throws. {@code docs/wire-format.md} specifies the bytes.
  */
 @NullMarked
 package io.synod.protocol.codec;

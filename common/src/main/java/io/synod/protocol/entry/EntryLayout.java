@@ -1,6 +1,6 @@
 package io.synod.protocol.entry;
 
-/** The bytes of entries: each is a kind, the length of what follows, and its body. All integers are big-endian. */
+/** The byte layout of entries. Each entry consists of a kind, the length of its body, and the body. All integers are big-endian. */
 final class EntryLayout {
 
     static final int KIND_GENESIS = 1;
@@ -15,7 +15,7 @@ final class EntryLayout {
     /** Exists from protocol level {@link io.synod.protocol.Levels#LINKS} on, as the last entry of a batch. */
     static final int KIND_TIMESTAMP = 123;
 
-    /** These two kinds stand only in {@link Envelopes}, never in a batch. */
+    /** This kind and the next appear only in {@link Envelopes}, never in a batch. */
     static final int KIND_ENVELOPE = 124;
 
     static final int KIND_KEYED_ENVELOPE = 125;
@@ -32,13 +32,13 @@ final class EntryLayout {
     /** Session, first number and count, before the values themselves. */
     static final int VALUES_PREFIX_BYTES = SESSION_BODY_BYTES + 8 + 4;
 
-    /** The same, and the length of the values that are left out. */
+    /** Session, first number, count, and the length of the values that the envelope leaves out. */
     static final int ENVELOPE_BODY_BYTES = VALUES_PREFIX_BYTES + 4;
 
     /** Session, number and the key's length, before the key and the value. */
     static final int KEYED_PREFIX_BYTES = SESSION_BODY_BYTES + 8 + 1;
 
-    /** The length that stands before each value. */
+    /** The size of the length field before each value. */
     static final int VALUE_LENGTH_BYTES = 4;
 
     private EntryLayout() {}

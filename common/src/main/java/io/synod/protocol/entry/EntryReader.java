@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the entries of a batch in order. It never throws: it ends at the first byte that does not fit the layout and says
- * so, and since that depends on the bytes alone, every learner ends at the same place.
+ * Reads the entries of a batch in order. It never throws. It stops at the first byte that does not fit the layout, and reports the
+ * batch as malformed. That place depends only on the bytes, so every learner stops at the same place.
  */
 public final class EntryReader {
 
@@ -20,18 +20,27 @@ public final class EntryReader {
     private final boolean ofEnvelopes;
     private int leftOutBytes;
 
-    /** Envelopes stand for no more than a batch can hold. */
+    /** How many more bytes of values the envelopes may claim to stand for. In total they may not claim more than a batch can hold. */
     private int envelopedBytesLeft = ProtocolLimits.BATCH_BYTES_MAX;
 
     private int ordinal = -1;
     private boolean malformed;
 
-    /** @param level the protocol level of the membership that governs the instance: what an entry does follows that, not the build */
+    /**
+     * Creates a reader of a whole batch.
+     *
+     * @param level the protocol level of the membership that governs the instance. The meaning of an entry depends on this level, not
+     *     on the build that reads it
+     */
     public EntryReader(Bytes batch, int level) {
         this(batch, level, false);
     }
 
-    /** @param ofEnvelopes whether the bytes are the {@link Envelopes} of a batch, whose values are read as empty ones */
+    /**
+     * Creates a reader of a batch or of its envelopes.
+     *
+     * @param ofEnvelopes whether the bytes are the {@link Envelopes} of a batch; the values are then read as empty values
+     */
     public EntryReader(Bytes batch, int level, boolean ofEnvelopes) {
         this.ofEnvelopes = ofEnvelopes;
         this.level = level;
@@ -49,12 +58,12 @@ public final class EntryReader {
         return malformed;
     }
 
-    /** How many bytes of the batch were read: at the end of the entry last returned. */
+    /** Returns how many bytes of the batch were read, which is the offset just after the entry last returned. */
     public int position() {
         return in.position();
     }
 
-    /** How many bytes the values of the entry last returned have in the batch and not here; 0 unless envelopes are read. */
+    /** Returns how many bytes of values the envelope of the entry last returned leaves out. It is 0 unless envelopes are read. */
     public int leftOutBytes() {
         return leftOutBytes;
     }
@@ -120,7 +129,7 @@ public final class EntryReader {
         return window < 1 ? null : new LogEntry.OpenSession(nonceHigh, nonceLow, window);
     }
 
-    /** The envelope alone: whether the lengths inside the body fit is found by {@link ValueBlocks}. */
+    /** Reads a block of values without looking into its body. {@link ValueBlocks} checks the lengths inside the body later. */
     private @Nullable LogEntry values(int length) {
         SessionId session = session();
         long firstNumber = in.getLong();
@@ -137,7 +146,7 @@ public final class EntryReader {
         return new LogEntry.Values(session, firstNumber, count, body);
     }
 
-    /** The whole entry: it holds one value, so there is no other length to find out. */
+    /** Reads a keyed value and validates all of it. The entry holds one value, so there is only one length to check. */
     private @Nullable LogEntry keyedValue(int length) {
         SessionId session = session();
         long number = in.getLong();

@@ -11,10 +11,10 @@ import java.util.Arrays;
  */
 public final class EntryWriter {
 
-    /** What a block of values needs beside the values: entry header, session, first number, count. */
+    /** The bytes that a block needs in addition to its values: entry header, session, first number and count. */
     public static final int VALUES_OVERHEAD_BYTES = EntryLayout.HEADER_BYTES + EntryLayout.VALUES_PREFIX_BYTES;
 
-    /** What each value needs beside its bytes. */
+    /** The bytes that each value needs in addition to its contents. */
     public static final int VALUE_OVERHEAD_BYTES = EntryLayout.VALUE_LENGTH_BYTES;
 
     private static final int NO_BLOCK = -1;
@@ -63,7 +63,7 @@ public final class EntryWriter {
         return this;
     }
 
-    /** Adds what stands for values in {@link Envelopes}. */
+    /** Adds the entry that replaces a block of values in {@link Envelopes}. */
     void envelope(LogEntry.Values block, boolean keyed) {
         header(keyed ? EntryLayout.KIND_KEYED_ENVELOPE : EntryLayout.KIND_ENVELOPE, EntryLayout.ENVELOPE_BODY_BYTES);
         putSession(block.session());
@@ -159,7 +159,7 @@ public final class EntryWriter {
         return this;
     }
 
-    /** Returns what was written and starts anew with an empty array. */
+    /** Returns a copy of what was written, and empties the writer. */
     public Bytes take() {
         requireNoBlock();
         Bytes taken = Bytes.wrap(Arrays.copyOf(array, position));

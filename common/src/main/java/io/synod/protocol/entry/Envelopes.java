@@ -5,15 +5,15 @@ import io.synod.protocol.Levels;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch without the bytes of its values and keys: it still says which numbers of which session stand where, and how
- * long they are. A client that only appends needs no more to find its outcomes. All other entries stay as they are.
+ * A batch without the bytes of its values and keys. For each block of values, an envelope still gives the session, the numbers of the
+ * values and their total length. A client that only appends needs nothing more to find its outcomes. All other entries are unchanged.
  */
 public final class Envelopes {
 
     /** Stands for a key that was left out. */
     static final Bytes ANY_KEY = Bytes.ofUtf8("-");
 
-    /** A shorter batch costs less to send than to take apart. */
+    /** A batch shorter than this is sent whole, because that costs less than making its envelopes. */
     private static final int BATCH_BYTES_MIN = 256;
 
     private static final Bytes ZEROS = Bytes.wrap(new byte[64 << 10]);
@@ -23,8 +23,8 @@ public final class Envelopes {
     /**
      * Returns the envelopes of a batch, for an {@link EntryReader}.
      *
-     * @return null where the batch itself is to be sent: if its envelopes save little, or if it does not fit the layout,
-     *     so that every reader ends at the same byte
+     * @return null if the batch itself is to be sent. That is the case if the envelopes save little, and also if the batch is
+     *     malformed, because every reader must then stop at the same byte
      */
     public static @Nullable Bytes of(Bytes batch) {
         if (batch.length() < BATCH_BYTES_MIN) {
@@ -44,7 +44,7 @@ public final class Envelopes {
         return reader.isMalformed() || writer.length() > batch.length() / 2 ? null : writer.take();
     }
 
-    /** Returns the body of a block of so many empty values. */
+    /** Returns the body of a block of {@code count} empty values. */
     static Bytes emptyValues(int count) {
         int length = count * EntryLayout.VALUE_LENGTH_BYTES;
         return length <= ZEROS.length() ? ZEROS.slice(0, length) : Bytes.wrap(new byte[length]);

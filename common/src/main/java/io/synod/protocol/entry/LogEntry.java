@@ -9,19 +9,19 @@ import io.synod.protocol.membership.Memberships;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** One entry of a batch. {@code docs/wire-format.md} draws the bytes. */
+/** One entry of a batch. {@code docs/wire-format.md} specifies the bytes. */
 public sealed interface LogEntry {
 
     /** The first entry of instance 1: the bounds that hold for the whole log. */
     record Genesis(SessionLimits limits) implements LogEntry {}
 
     /**
-     * Opens a session, whose id is the place of this entry. An entry with a nonce seen before in a session that is still
-     * alive opens nothing: it answers that session.
+     * Opens a session, whose id is the position of this entry. If a session that is still open has the same nonce, the entry opens
+     * nothing, and the client is given that session.
      *
      * @param nonceHigh the high half of the nonce
      * @param nonceLow the low half of the nonce
-     * @param window how many values the session may have outstanding; held to the genesis entry's bound
+     * @param window how many values the session may have outstanding; capped at the limit in the genesis entry
      */
     record OpenSession(long nonceHigh, long nonceLow, int window) implements LogEntry {}
 
@@ -41,27 +41,31 @@ public sealed interface LogEntry {
      */
     record Values(SessionId session, long firstNumber, int count, Bytes body) implements LogEntry {
 
-        /** The number after the last value's. */
+        /** Returns the number of the last value plus one. */
         public long endNumber() {
             return firstNumber + count;
         }
     }
 
     /**
-     * Who belongs to the cluster from a later instance on (rule M1). It is the only entry of its batch, so that builds which do not know it
-     * deliver the same.
+     * A new membership, which takes effect from a later instance on (rule M1). It is the only entry of its batch, so that builds which
+     * do not know this kind of entry still deliver the same values.
      *
-     * @param distance how many instances later, at least as many as any leader has undecided; {@link Memberships#ALPHA}, fewer in tests
-     * @param next the members
+     * @param distance how many instances later the membership takes effect; at least as many as a leader may have undecided. It is
+     *     {@link Memberships#ALPHA}, or less in tests
+     * @param next the new membership
      */
     record Members(int distance, Membership next) implements LogEntry {
 
-        /** Returns what holds once this was decided in an instance, all below it being decided and counted. */
+        /**
+         * Returns the memberships that hold once this entry is decided in {@code instance}. All lower instances must be decided and
+         * already reflected in {@code before}.
+         */
         public Memberships after(Memberships before, long instance) {
             return before.decided(next, distance, instance);
         }
 
-        /** Returns the entry of a batch that holds one of these, and nothing else; null for any other batch. */
+        /** Returns the membership entry of a batch that holds exactly one such entry and nothing else, or null for any other batch. */
         public static @Nullable Members in(Bytes batch) {
             if (batch.length() <= EntryLayout.HEADER_BYTES || batch.at(0) != EntryLayout.KIND_MEMBERS
                     || batch.intAt(1) != batch.length() - EntryLayout.HEADER_BYTES) {
@@ -70,7 +74,7 @@ public sealed interface LogEntry {
             return read(batch.slice(EntryLayout.HEADER_BYTES, batch.length() - EntryLayout.HEADER_BYTES).buffer());
         }
 
-        /** Reads the body of an entry, from position to limit; null if it is something else. */
+        /** Reads the body of a membership entry, from position to limit. Returns null if the body is malformed. */
         static @Nullable Members read(ByteBuffer in) {
             int distance = in.remaining() < Integer.BYTES ? 0 : in.getInt();
             Membership next = distance < 1 ? null : MembershipBytes.read(in);
@@ -89,18 +93,21 @@ public sealed interface LogEntry {
         }
     }
 
-    /** Follows the genesis entry in a log that was formed at protocol level 3, where no change of members names that level. */
+    /**
+     * Marks a log that was formed at protocol level 3, and follows the genesis entry. Such a log needs the mark because no change of
+     * members in it names that level.
+     */
     record LevelMark() implements LogEntry {}
 
     /**
-     * The log's time when the batch was first proposed (rule C1). It is the last entry of its batch, so builds that do not know it
-     * deliver the same.
+     * The log's time when the batch was first proposed (rule C1). It is the last entry of its batch, so that builds which do not know
+     * this kind of entry still deliver the same values.
      *
      * @param millis milliseconds since 1970
      */
     record Timestamp(long millis) implements LogEntry {
 
-        /** Stands for the time of a batch that has none. */
+        /** The time that is reported for a batch without a timestamp. */
         public static final long NONE = 0;
 
         /** How many bytes the entry has. */
@@ -112,7 +119,7 @@ public sealed interface LogEntry {
             if (last < 0 || batch.at(last) != EntryLayout.KIND_TIMESTAMP || batch.intAt(last + 1) != Long.BYTES) {
                 return NONE;
             }
-            // A value may end in the same bytes, so an entry must begin there.
+            // A value may happen to end in bytes that look like a timestamp, so check that an entry really begins there.
             long at = 0;
             while (at < last) {
                 at += EntryLayout.HEADER_BYTES + Integer.toUnsignedLong(batch.intAt((int) at + 1));
@@ -124,10 +131,10 @@ public sealed interface LogEntry {
     }
 
     /**
-     * One value of a session that has an idempotency key: where the key is remembered, the value is not delivered.
+     * One value of a session, with an idempotency key. If learners already remember the key, the value is not delivered.
      *
      * @param key the key, 1 to {@link io.synod.protocol.ProtocolLimits#KEY_BYTES_MAX} bytes
-     * @param value the value: a block of one, whose length fits
+     * @param value a well-formed block that holds the one value
      */
     record KeyedValue(Bytes key, Values value) implements LogEntry {}
 }

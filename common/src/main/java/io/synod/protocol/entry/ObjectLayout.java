@@ -10,16 +10,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What learners know of the library's replicated objects: which values belong to an object, and how an object's checkpoint is laid
- * out. Such a checkpoint has a format (1 byte), the length of a snapshot (4) and that snapshot. The object's later values may follow,
- * each with instance (8), index (4), time (8), length (4) and bytes.
+ * The formats of the library's replicated objects, as far as learners need them: which values belong to an object, and how an object's
+ * checkpoint is laid out. A checkpoint consists of a format (1 byte), the length of a snapshot (4 bytes) and the snapshot. Later
+ * values of the object may follow, each as instance (8 bytes), index (4), time (8), length (4) and contents.
  */
 public final class ObjectLayout {
 
-    /** The names of the checkpoints that hold snapshots of objects begin so. */
+    /** The name prefix of the checkpoints that hold snapshots of objects. */
     public static final String SNAPSHOTS = "synod-object/";
 
-    /** The names of the checkpoints that list the commands which an operator has had skipped begin so. */
+    /** The name prefix of the checkpoints that list the commands that an operator has chosen to skip. */
     public static final String SKIPS = "synod-skips/";
 
     /** The longest name of an object or of a checkpoint, in bytes of UTF-8. */
@@ -28,18 +28,21 @@ public final class ObjectLayout {
     /** A checkpoint of this length has an empty snapshot and no values, which says that the object was deleted. */
     public static final int HEADER_BYTES = 1 + Integer.BYTES;
 
-    /** The mark was drawn at random, so that no value of an application begins with it. Its last byte is the version of what follows. */
+    /**
+     * The prefix of every value of an object. It was drawn at random, so that no value of an application begins with it by accident.
+     * Its last byte is the version of the format that follows.
+     */
     private static final Bytes MARK =
             Bytes.wrap(new byte[] {(byte) 0xB3, 0x1E, (byte) 0x97, 0x5C, 0x08, (byte) 0xE4, 0x62, 1});
 
-    /** This bit in the length of the name makes libraries without versions pass over a value. */
+    /** A flag bit in the length of the object's name. Libraries that do not support object versions skip a value that has it set. */
     private static final int QUIET = 0x80;
 
     private static final byte FORMAT = 3;
     private static final int VALUE_HEADER_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
     private static final int SHORTENED_CHARS = 20;
 
-    /** A value of an object that stands in a checkpoint. */
+    /** A value of an object that is stored in a checkpoint. */
     public record Value(long instance, int index, long millis, Bytes bytes) {
 
         /** Returns the value as it is appended to a checkpoint. */
@@ -58,7 +61,7 @@ public final class ObjectLayout {
     /**
      * Returns the bytes with which an object's values begin.
      *
-     * @param isQuiet whether libraries without versions are to pass over the value
+     * @param isQuiet whether libraries that do not support object versions are to skip the value
      * @throws IllegalArgumentException if the name is empty or too long
      */
     public static byte[] head(String name, boolean isQuiet) {
@@ -112,7 +115,7 @@ public final class ObjectLayout {
     /**
      * Reads an object's checkpoint.
      *
-     * @throws IllegalArgumentException if it is none, or of a later format
+     * @throws IllegalArgumentException if the bytes are not such a checkpoint, or have a later format
      */
     public static Contents read(byte[] checkpoint) {
         ByteBuffer in = ByteBuffer.wrap(checkpoint);

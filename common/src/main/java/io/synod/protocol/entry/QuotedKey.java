@@ -3,8 +3,9 @@ package io.synod.protocol.entry;
 import io.synod.protocol.Bytes;
 
 /**
- * The idempotency key of a value that was submitted in quotes: {@code "k"} names what {@code k} does. A log may hold values that were
- * delivered under {@code "k"} as it stands, so the entry says that there were quotes, by a byte 1 before the key.
+ * Handles idempotency keys that were submitted in quotes. The key {@code "k"} is the same key as {@code k}. But a log may already hold
+ * values that were delivered under {@code "k"} with the quotes included. So the entry records that the key came in quotes, by a byte
+ * of value 1 before the key.
  */
 public final class QuotedKey {
 
@@ -12,7 +13,7 @@ public final class QuotedKey {
 
     private QuotedKey() {}
 
-    /** Returns a key as an entry names it that came in quotes. */
+    /** Returns the form in which an entry stores a key that came in quotes. The argument is the key without its quotes. */
     public static Bytes mark(Bytes key) {
         return join(new byte[] {MARK}, key, new byte[0]);
     }
@@ -22,12 +23,12 @@ public final class QuotedKey {
         return key.length() > 1 && key.at(0) == MARK;
     }
 
-    /** Returns the key of an entry without a mark. */
+    /** Returns the key of an entry with its mark removed, if it has one. */
     public static Bytes bare(Bytes key) {
         return isMarked(key) ? key.slice(1, key.length() - 1) : key;
     }
 
-    /** Returns the key of a marked entry with its quotes. */
+    /** Returns the key of a marked entry as it was submitted, in quotes. */
     public static Bytes quoted(Bytes key) {
         return join(new byte[] {'"'}, bare(key), new byte[] {'"'});
     }

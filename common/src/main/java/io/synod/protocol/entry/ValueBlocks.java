@@ -5,14 +5,14 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * Reads and cuts blocks of values: each value stands in the body of its block as a 32-bit length and its bytes. What is cut out
- * shares the block's array.
+ * Reads and slices blocks of values. The body of a block holds each value as a 32-bit length followed by its bytes. Slices share the
+ * block's array.
  *
- * <p>{@link #longest} is asked first: all other methods are for blocks whose lengths add up.
+ * <p>Check a block with {@link #longest} first, because the other methods assume that its lengths add up.
  */
 public final class ValueBlocks {
 
-    /** What {@link #longest} answers for a block whose lengths do not add up. */
+    /** The result of {@link #longest} for a block whose lengths do not add up. */
     public static final int MALFORMED = -1;
 
     private ValueBlocks() {}
@@ -56,7 +56,7 @@ public final class ValueBlocks {
         return count;
     }
 
-    /** Returns the values of a block from the one at {@code from} to before the one at {@code to}, counted from 0. */
+    /** Returns the values of a block from index {@code from} (inclusive) to index {@code to} (exclusive), counted from 0. */
     public static LogEntry.Values cut(LogEntry.Values block, int from, int to) {
         if (from == 0 && to == block.count()) {
             return block;
@@ -89,7 +89,7 @@ public final class ValueBlocks {
         };
     }
 
-    /** Returns where so many values end that begin at {@code position}. */
+    /** Returns the offset after the given number of values, the first of which begins at {@code position}. */
     private static int skip(Bytes body, int position, int values) {
         int end = position;
         for (int i = 0; i < values; i++) {
@@ -98,7 +98,7 @@ public final class ValueBlocks {
         return end;
     }
 
-    /** Returns where the value ends whose length stands at {@code position}. */
+    /** Returns the offset after the value whose length field is at {@code position}. */
     private static int endOf(Bytes body, int position) {
         return position + EntryLayout.VALUE_LENGTH_BYTES + body.intAt(position);
     }

@@ -6,11 +6,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a new log takes over from a former one, whose acceptors are lost or which was restored from a backup. Instances count on.
+ * The part of a former log that a new log takes over. A new log continues a former log when the former log's acceptors are lost, or
+ * when it was restored from a backup. The new log continues the numbering of the instances.
  *
  * @param log the former log
  * @param instance the last instance that is taken over, 1 or more
- * @param earlier what the former log itself took over; null for nothing
+ * @param earlier what the former log itself took over; null if it took over nothing
  */
 public record Continuation(LogId log, long instance, @Nullable Continuation earlier) {
 
@@ -23,16 +24,16 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
         }
     }
 
-    /** What is taken over from a log that itself began with instance 1. */
+    /** Creates the continuation of a log that itself began with instance 1. */
     public Continuation(LogId log, long instance) {
         this(log, instance, null);
     }
 
     /**
-     * Returns what a new log takes over from a cluster.
+     * Returns what a new log takes over from a cluster's present log.
      *
-     * @param log the cluster's log; before anything was delivered in it, unknown or the one that it continues
-     * @param own what the cluster's log took over itself; null for nothing
+     * @param log the cluster's log. If nothing was delivered in that log yet, this is unknown or is the log that it continues
+     * @param own what the cluster's log itself took over; null if it took over nothing
      */
     public static Continuation of(LogId log, long instance, @Nullable Continuation own) {
         return own == null || log.isKnown() && !own.ends(log) ? new Continuation(log, instance, own)
@@ -42,7 +43,7 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
     /**
      * Reads what {@link #toString} writes.
      *
-     * @throws IllegalArgumentException if it is something else
+     * @throws IllegalArgumentException if the text has another format
      */
     public static Continuation parse(String text) {
         int comma = text.indexOf(',');
@@ -55,7 +56,7 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
                 comma < 0 ? null : parse(text.substring(comma + 1)));
     }
 
-    /** Returns whether a log has ended: the new one continues it, or a log that did. */
+    /** Returns whether {@code former} has ended, which means that the new log continues it, directly or through other logs. */
     public boolean ends(LogId former) {
         return lastOf(former) > 0;
     }
@@ -77,7 +78,7 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
     }
 
     /**
-     * Returns whether a position of a former log stands for the same place of the new one.
+     * Returns whether a position in a former log denotes the same place in the new log.
      *
      * @param named the log that the position names, as text
      * @param next the first instance at or after the position

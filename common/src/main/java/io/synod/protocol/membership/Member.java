@@ -6,13 +6,15 @@ import io.synod.protocol.StorageId;
  * One acceptor, proposer or learner of a membership.
  *
  * @param id its id, 0 to {@link Membership#ID_MAX}
- * @param storageId of an acceptor, the store that votes under this id; {@link StorageId#UNKNOWN} for others, and before a log is formed
- * @param address {@code host:port} of its datagrams, as written; empty where each node goes by its own list
- * @param http {@code host:port} of a learner's HTTP; empty for others, and where each node goes by its own list
+ * @param storageId for an acceptor, the store that votes under this id; {@link StorageId#UNKNOWN} for other roles, and before the log
+ *     is formed
+ * @param address the UDP address as {@code host:port}, not resolved; empty if each node takes it from its own configuration
+ * @param http a learner's HTTP address as {@code host:port}; empty for other roles, and if each node takes it from its own
+ *     configuration
  */
 public record Member(int id, StorageId storageId, String address, String http) {
 
-    /** Names a member that each node finds in its own list. */
+    /** Returns a member without addresses. Each node takes the member's addresses from its own configuration. */
     public static Member of(int id) {
         return new Member(id, StorageId.UNKNOWN, "", "");
     }

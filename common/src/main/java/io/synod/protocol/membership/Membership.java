@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Who belongs to the cluster, and how many make a quorum. Number 0 is a node's own configuration, by which nobody votes; forming the
- * log gives number 1, with the storage ids.
+ * The members of the cluster and the sizes of their quorums. Membership 0 is a node's own configuration, and no acceptor votes under
+ * it. Forming the log creates membership 1, which adds the acceptors' storage ids.
  *
  * @param number counts the memberships of a log
  * @param level the protocol level that the members speak ({@code docs/wire-format.md})
  * @param replicas whether acceptor, proposer and learner of one id are one node
  * @param quorums the sizes of the acceptors' quorums
- * @param trimQuorum how many learners hold what acceptors trim
+ * @param trimQuorum how many learners must hold an instance before acceptors trim it
  * @param acceptors the acceptors, by rising id
  * @param proposers the proposers, by rising id
  * @param learners the learners, by rising id
@@ -42,7 +42,7 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
         }
     }
 
-    /** Returns number 0: what a node's own configuration says. */
+    /** Returns membership 0, which is what a node's own configuration says. */
     public static Membership configured(int level, ClusterLayout layout, Quorums quorums, int trimQuorum) {
         return new Membership(0, level, layout.replicas(), quorums, trimQuorum, members(layout.acceptorIds()),
                 members(layout.proposerIds()), members(layout.learnerIds()));
@@ -58,7 +58,10 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
         return members;
     }
 
-    /** Returns number 1, which a log is formed with: the configured members, and the stores of the acceptors, by id. */
+    /**
+     * Returns membership 1, with which a log is formed. It has the configured members and the given storage ids, which are indexed by
+     * acceptor id.
+     */
     public Membership formed(List<StorageId> storageIds) {
         List<Member> formed = new ArrayList<>(acceptors.size());
         for (Member acceptor : acceptors) {
@@ -81,15 +84,15 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns whether a store votes under an acceptor's id (rule M5). Earlier builds let an acceptor rejoin the members
-     * that formed the log under a storage id of a later generation, so such a store counts among those members too.
+     * Returns whether a store votes under an acceptor's id (rule M5). Earlier builds let an acceptor rejoin membership 1 under a
+     * storage id of a later generation, so in that membership such a store counts too.
      */
     public boolean names(int acceptor, StorageId store) {
         StorageId member = storageIdOf(acceptor);
         return store.equals(member) || number <= 1 && member.isKnown() && store.generation() > member.generation();
     }
 
-    /** Returns the acceptors' stores by id, unknown where an id is free. */
+    /** Returns the storage ids, indexed by acceptor id. An id that no acceptor uses has the unknown storage id. */
     public List<StorageId> storageIds() {
         List<StorageId> ids = new ArrayList<>();
         for (int id = 0; id < layout().acceptors(); id++) {
@@ -98,7 +101,10 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
         return ids;
     }
 
-    /** Returns where the datagrams of a node go; empty where each node goes by its own list, and for a node that is no member. */
+    /**
+     * Returns the UDP address of a node. It is empty if the node is not a member, or if each node takes the address from its own
+     * configuration.
+     */
     public String addressOf(NodeId node) {
         List<Member> role = switch (node.type()) {
             case ACCEPTOR, REPLICA -> acceptors;
@@ -119,8 +125,8 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns what a node goes by: of the members that a log was formed with only the acceptors were agreed on, so each node has its own
-     * list of proposers and learners, until members change.
+     * Returns the membership as one node uses it. When a log is formed, only the acceptors are agreed on. So until members change for
+     * the first time, each node uses the proposers and learners of its own configuration.
      */
     public Membership withOwn(ClusterLayout own) {
         if (number != 1 || replicas || own.replicas()) {
@@ -132,17 +138,20 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
                 acceptors, members(own.proposerIds()), ownLearners);
     }
 
-    /** Returns how many learners hold what is trimmed when there are others: a majority where it was one. */
+    /**
+     * Returns the trim quorum for a new number of learners. A majority stays a majority. Any other quorum keeps its size, but is
+     * capped at the number of learners.
+     */
     static int trimQuorum(int before, int learnersBefore, int learners) {
         return before == learnersBefore / 2 + 1 ? learners / 2 + 1 : Math.min(before, learners);
     }
 
-    /** Returns the same under another number. */
+    /** Returns a copy with another membership number. */
     Membership numbered(int newNumber) {
         return new Membership(newNumber, level, replicas, quorums, trimQuorum, acceptors, proposers, learners);
     }
 
-    /** Returns the same at another protocol level. */
+    /** Returns a copy with another protocol level. */
     public Membership atLevel(int newLevel) {
         return new Membership(number, newLevel, replicas, quorums, trimQuorum, acceptors, proposers, learners);
     }
@@ -158,9 +167,9 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns the id of the log that acceptors form with this membership: a hash of their ids and storage ids, of the sizes of their
-     * quorums and of the level, so that acceptors that disagree on one of these form none. Proposers and learners are not part of it: each
-     * node may know others at first.
+     * Returns the id of the log that acceptors form with this membership. The id is a hash of the acceptors' ids and storage ids, the
+     * quorum sizes and the level, so acceptors that disagree on any of these form no log. Proposers and learners are not part of the
+     * hash, because at first each node may list different ones.
      */
     public LogId logId() {
         long aboveOldest = (long) level - Levels.OLDEST;

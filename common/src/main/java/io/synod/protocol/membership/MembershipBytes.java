@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Memberships as bytes, in messages, entries and stores alike; {@code docs/wire-format.md} draws them. All integers are big-endian. */
+/**
+ * Encodes and decodes memberships. Messages, log entries and stores all use this format, which {@code docs/wire-format.md} specifies.
+ * All integers are big-endian.
+ */
 public final class MembershipBytes {
 
     /** How many bytes memberships take at most. */
@@ -73,7 +76,7 @@ public final class MembershipBytes {
         out.putShort((short) bytes.length).put(bytes);
     }
 
-    /** Reads what {@link #of(Memberships)} wrote, from position to limit; null if it is something else. */
+    /** Reads what {@link #of(Memberships)} wrote, from position to limit. Returns null if the bytes are malformed. */
     public static @Nullable Memberships readMemberships(ByteBuffer in) {
         try {
             LogId logId = new LogId(in.getLong());
@@ -99,7 +102,7 @@ public final class MembershipBytes {
         }
     }
 
-    /** Reads what {@link #of(Membership)} wrote, from position to limit; null if it is something else. */
+    /** Reads what {@link #of(Membership)} wrote, from position to limit. Returns null if the bytes are malformed. */
     public static @Nullable Membership read(ByteBuffer in) {
         try {
             int number = in.getInt();
@@ -118,12 +121,13 @@ public final class MembershipBytes {
             Membership read =
                     new Membership(number, level, replicas == 1, new Quorums(acceptors.size(), phase1, phase2),
                             trimQuorum, acceptors, proposers, learners);
-            // Nodes keep sets of acceptors as bits, and choose among proposers and learners.
+            // Acceptor ids must fit the bit sets that nodes keep. Nodes also need at least one proposer and one learner to choose
+            // from.
             boolean usable = read.layout().acceptors() <= Quorums.ACCEPTORS_MAX
                     && (number <= 1 || !proposers.isEmpty() && !learners.isEmpty());
             return usable ? read : null;
         } catch (BufferUnderflowException | IllegalArgumentException e) {
-            // Cut short, quorums that need not meet, or replicas that lack a role.
+            // The bytes are truncated, the quorums do not intersect, or a replica lacks one of its roles.
             return null;
         }
     }

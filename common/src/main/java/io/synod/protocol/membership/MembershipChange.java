@@ -12,34 +12,34 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be different about who belongs to the cluster.
+ * A requested change of the cluster's membership.
  *
- * @param put the nodes to add, or to have elsewhere; an acceptor that lost its store is put where it is
+ * @param put the nodes to add or to move. An acceptor that lost its store is listed here with its present address
  * @param removed the nodes to remove
- * @param phase1 how many acceptors make a phase-1 quorum from then on; null for a majority where it was one, and as many as before elsewhere
- * @param phase2 the same of phase-2 quorums
- * @param level the protocol level that all speak from then on; null for that of before
+ * @param phase1 the new size of a phase-1 quorum. If null, majorities stay majorities, and any other quorum keeps its size
+ * @param phase2 the new size of a phase-2 quorum; null has the same meaning as for {@code phase1}
+ * @param level the new protocol level; null to keep the present level
  */
 public record MembershipChange(
         List<Place> put, List<NodeId> removed, @Nullable Integer phase1, @Nullable Integer phase2,
         @Nullable Integer level) {
 
     /**
-     * A node and where it is.
+     * A node and its addresses.
      *
-     * @param address {@code host:port} of its datagrams; empty where each node goes by its own list
-     * @param http {@code host:port} of a learner's HTTP; empty as above
+     * @param address the UDP address as {@code host:port}; empty if each node takes it from its own configuration
+     * @param http a learner's HTTP address as {@code host:port}; empty in the same case
      */
     public record Place(NodeId node, String address, String http) {
 
-        /** Returns the refusal of a change whose node has not answered from here so far. */
+        /** Returns the exception that refuses a change because the node has not yet answered from this address. */
         public RefusedException notHeard() {
             return new RefusedException(node + " is not heard" + (address.isEmpty() ? "" : " at " + address)
                     + ": is it started, in this cluster, with the same key?", true);
         }
     }
 
-    /** Thrown where a change cannot be made; the message says why, for people. */
+    /** Thrown when a change cannot be made. The message explains the reason to the operator. */
     public static final class RefusedException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -49,13 +49,17 @@ public record MembershipChange(
             this(why, false);
         }
 
-        /** @param passing whether it may be possible in a moment: somebody was not heard yet */
+        /**
+         * Creates a refusal.
+         *
+         * @param passing whether the refusal is temporary, because some node has not been heard yet
+         */
         public RefusedException(String why, boolean passing) {
             super(why);
             this.passing = passing;
         }
 
-        /** Whether it may be possible in a moment, without anybody doing anything. */
+        /** Returns whether the refusal is temporary, so that the change may succeed shortly without any intervention. */
         public boolean isPassing() {
             return passing;
         }
@@ -66,15 +70,16 @@ public record MembershipChange(
         removed = List.copyOf(removed);
     }
 
-    /** A change that leaves quorums as they are. */
+    /** Returns a change that only adds, moves and removes nodes, and names no new quorums or level. */
     public static MembershipChange of(List<Place> put, List<NodeId> removed) {
         return new MembershipChange(put, removed, null, null, null);
     }
 
     /**
-     * Returns the members that come after some.
+     * Returns the membership that results from applying this change to {@code present}.
      *
-     * @param stores the newest store that is known of an acceptor, or unknown; of one that is put, the store that was heard lately
+     * @param stores gives the newest known storage id of an acceptor, or the unknown id. For an acceptor that is added or moved, it
+     *     gives the storage id under which the acceptor was recently heard
      */
     public Membership after(Membership present, IntFunction<StorageId> stores) throws RefusedException {
         List<Member> acceptors = new ArrayList<>(present.acceptors());
@@ -103,7 +108,7 @@ public record MembershipChange(
                 changes |= put(new Member(place.node.id(), StorageId.UNKNOWN, place.address, place.http), learners);
             }
             if (!changes && place.node.type().hosts(RoleType.ACCEPTOR)) {
-                // It may have lost that store a moment ago: the rest of the change must not rest on it.
+                // The acceptor may have lost that store a moment ago, so the rest of the change must not rely on the store.
                 throw new RefusedException(
                         place.node + " is a member, with the store that it was heard with last: nothing would change");
             }
@@ -131,7 +136,10 @@ public record MembershipChange(
         return next;
     }
 
-    /** Among the members that formed the log an earlier build may have put a later store in an acceptor's place. */
+    /**
+     * Returns the store that now votes for an acceptor of membership 1. An earlier build may have let the acceptor rejoin that
+     * membership with a later store.
+     */
     private static StorageId latest(Member acceptor, Membership present, IntFunction<StorageId> stores) {
         StorageId store = stores.apply(acceptor.id());
         return present.names(acceptor.id(), store) ? store : acceptor.storageId();
@@ -153,11 +161,11 @@ public record MembershipChange(
         }
     }
 
-    /** Returns whether that changes anything. */
+    /** Adds a member or replaces the member with the same id, and returns whether that changed the list. */
     private static boolean put(Member member, List<Member> members) {
         Member before = members.stream().filter(other -> other.id() == member.id()).findAny().orElse(member);
         boolean wasMember = members.remove(before);
-        // Without an address it stays where it is.
+        // A member that is given without an address keeps its present addresses.
         Member after = member.address().isEmpty()
                 ? new Member(member.id(), member.storageId(), before.address(), before.http())
                 : member;

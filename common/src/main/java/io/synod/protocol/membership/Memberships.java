@@ -13,34 +13,37 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memberships of a log that matter: the newest, and the one before, by which instances below the newest's start are decided. Who
- * knows all that was decided up to an instance knows the membership that governs {@link #ALPHA} instances later (Lamport, <em>Paxos Made
- * Simple</em>, section 3).
+ * The two memberships of a log that are still needed: the newest, and the previous one, which governs the instances below the start of
+ * the newest. A node that knows all decisions up to an instance also knows the membership that governs {@link #ALPHA} instances later
+ * (Lamport, <em>Paxos Made Simple</em>, section 3).
  *
- * @param logId the log; unknown before a node has met one
- * @param continues the log that this one continues after the loss of a quorum; unknown for none
+ * @param logId the log; unknown until the node has learned of one
+ * @param continues the former log that this log continues after the loss of a quorum; unknown if there is none
  * @param newest the newest membership
- * @param start the first instance that it governs
- * @param previous the one before; null for none
+ * @param start the first instance that the newest membership governs
+ * @param previous the previous membership; null if there is none
  * @param previousStart the first instance that the previous one governs
  */
 public record Memberships(LogId logId, LogId continues, Membership newest, long start, @Nullable Membership previous,
         long previousStart) {
 
-    /** A membership that is decided in an instance governs from so many instances later on. */
+    /** A membership takes effect this many instances after the instance in which it was decided. */
     public static final int ALPHA = 1_024;
 
-    /** Returns what a node begins with that was told nothing yet. */
+    /** Returns the initial memberships of a node that knows only its own configuration. */
     public static Memberships configured(LogId logId, Membership own) {
         return new Memberships(logId, LogId.UNKNOWN, own, 1, null, 1);
     }
 
-    /** Returns what a log begins with. */
+    /** Returns the initial memberships of a newly formed log. */
     public static Memberships formed(Membership first) {
         return formed(first, null);
     }
 
-    /** Returns what a log begins with; one that continues another has an id that tells how, and begins after what it takes over. */
+    /**
+     * Returns the initial memberships of a newly formed log. If the log continues a former log, the continuation is hashed into the
+     * log id, and the first membership starts after the last instance that was taken over.
+     */
     public static Memberships formed(Membership first, @Nullable Continuation continuation) {
         if (continuation == null) {
             return new Memberships(first.logId(), LogId.UNKNOWN, first, 1, null, 1);
@@ -51,13 +54,17 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
         return new Memberships(new LogId(hash == 0 ? 1 : hash), continuation.log(), first, start, null, start);
     }
 
-    /** The last instance that was taken over from the log that this one continues; 0 if it continues none. */
+    /**
+     * Returns the last instance that was taken over from the former log. Returns 0 if this log continues no other log, or if the
+     * newest membership is not membership 1.
+     */
     public long takenOver() {
         return continues.isKnown() && newest.number() == 1 ? start - 1 : 0;
     }
 
     /**
-     * Returns what a node goes by that has met another log: the same members until it is told better, since numbers count within a log.
+     * Returns the memberships for a node that switches to another log. The node keeps the same members until it is told those of the
+     * new log. Their number is reset to 0, because membership numbers count within one log.
      */
     public Memberships ofOtherLog(LogId other) {
         Membership configured =
@@ -66,7 +73,7 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
         return configured(other, configured);
     }
 
-    /** Returns what a node goes by, as {@link Membership#withOwn}. */
+    /** Returns these memberships with the node's own proposers and learners, as described at {@link Membership#withOwn}. */
     public Memberships withOwn(ClusterLayout own) {
         return number() != 1 ? this
                 : new Memberships(logId, continues, newest.withOwn(own), start, previous, previousStart);
@@ -83,7 +90,10 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
         return List.copyOf(nodes);
     }
 
-    /** The learners of these memberships, each id once and the present ones first: those that left serve peers still (rule M22). */
+    /**
+     * Returns the learners of both memberships, each id once and the present learners first. Removed learners are included because
+     * they still serve their log to learners that catch up (rule M22).
+     */
     public List<Member> learners() {
         List<Member> learners = new ArrayList<>(newest.learners());
         if (previous != null) {
@@ -93,18 +103,19 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
         return learners;
     }
 
-    /** Returns whether members have changed, and a node is not among the newest: it was removed, or is not added yet. */
+    /** Returns whether members have changed and the newest membership lacks the node, which was removed or is not added yet. */
     public boolean leaveOut(NodeId node) {
         return number() > 1 && !newest.nodes().contains(node);
     }
 
     /**
-     * Returns whether a node's configuration fits what the log took over from a former one. After the second change of
-     * members only the former log is known here, and no longer the instance.
+     * Returns whether a node's configured continuation matches what the log took over from a former log. After the second change of
+     * members, the memberships no longer record the last instance that was taken over, so only the former log's id is compared.
      */
     public boolean continuesAs(Continuation configured) {
         if (!continues.isKnown()) {
-            // An acceptor that rejoined under an earlier build forgot what its log continues, and told others so.
+            // An acceptor that rejoined under an earlier build forgot which log its log continues, and told other nodes that there is
+            // none.
             boolean mayBeForgotten = hasEarlierRejoin(newest) || previous != null && hasEarlierRejoin(previous);
             return mayBeForgotten && !configured.ends(logId);
         }
@@ -115,12 +126,12 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
         return members.acceptors().stream().anyMatch(acceptor -> acceptor.storageId().generation() > 1);
     }
 
-    /** The number of the newest membership; 0 for a node that goes by its own configuration. */
+    /** The number of the newest membership; 0 if the node knows only its own configuration. */
     public int number() {
         return newest.number();
     }
 
-    /** Returns the membership that governs an instance; null below those that are known. */
+    /** Returns the membership that governs an instance, or null if the instance lies before both known memberships. */
     public @Nullable Membership at(long instance) {
         if (instance >= start) {
             return newest;
@@ -134,22 +145,26 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
         return members != null && members.names(acceptor, store);
     }
 
-    /** Returns whether an acceptor's store votes in any instance that matters still: then it promises, and answers reads (rule M6). */
+    /**
+     * Returns whether the newest or the previous membership names an acceptor's store. Only such a store makes promises and answers
+     * reads (rule M6).
+     */
     public boolean names(int acceptor, StorageId store) {
         return newest.names(acceptor, store) || previous != null && previous.names(acceptor, store);
     }
 
     /**
-     * Returns the last instance that who knows these memberships knows to be decided: a change is proposed only when all below the start of
-     * the one before is trimmed (rule M9).
+     * Returns the highest instance that these memberships alone prove to be decided. The proof is that a leader proposes a change only
+     * when all instances below the start of the preceding membership are trimmed (rule M9).
      */
     public long settled() {
         return previous == null ? takenOver() : previousStart - 1;
     }
 
     /**
-     * Returns what holds once a membership was decided in an instance, all below it being decided and counted (rule M1). One whose number
-     * does not follow is void: another change came first.
+     * Returns the memberships that hold once {@code next} is decided in {@code instance} (rule M1). All lower instances must be
+     * decided and already reflected here. If {@code next} does not have the next number, another change came first, and {@code next}
+     * is void.
      */
     public Memberships decided(Membership next, int distance, long instance) {
         return next.number() == newest.number() + 1
@@ -157,12 +172,14 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
                 : this;
     }
 
-    /** Returns whether these say more of the same log, or of any where none is known here. */
+    /** Returns whether {@code other} has a newer membership of the same log, or of any log if no log is known here. */
     public boolean isBehind(Memberships other) {
         return other.number() > number() && (!logId.isKnown() || logId.equals(other.logId));
     }
 
-    /** Returns whether another log has continued this one, whose members count anew. */
+    /**
+     * Returns whether {@code other} belongs to a log that continues this log. That log numbers its memberships from the start again.
+     */
     public boolean isContinuedBy(Memberships other) {
         return logId.isKnown() && logId.equals(other.continues);
     }

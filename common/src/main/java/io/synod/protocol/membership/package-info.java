@@ -1,4 +1,4 @@
-/** Who belongs to the cluster, from which instance on, and how many of them make a quorum. Pure values. */
+/** The members of the cluster, the instance from which each membership applies, and the quorum sizes. All types are plain values. */
 @NullMarked
 package io.synod.protocol.membership;
 

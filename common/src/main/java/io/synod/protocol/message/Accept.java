@@ -4,8 +4,8 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 
 /**
- * 2A, proposer to acceptors: accept {@code value} in {@code instance} at {@code ballot}. A repeat is the same to the last
- * byte, so that fragments of either complete the other.
+ * 2A, proposer to acceptors: accept {@code value} in {@code instance} at {@code ballot}. A retransmission has exactly the same bytes,
+ * so that the receiver can combine fragments of both transmissions.
  *
  * @param ballot the proposer's ballot
  * @param instance the instance, 1 or more

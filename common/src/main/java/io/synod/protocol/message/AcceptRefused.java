@@ -13,9 +13,9 @@ public record AcceptRefused(Ballot ballot, long instance, Reason reason) impleme
 
     /** Why an acceptor does not accept. */
     public enum Reason {
-        /** Its storage has no room; room returns with a trim. */
+        /** The acceptor's store has no room, or too much waits for its disk. A trim frees room in the store. */
         STORAGE_FULL,
-        /** It does not vote: the log is not formed, or it stays out. */
+        /** The acceptor does not vote, because the log is not formed or the acceptor stays out. */
         NOT_VOTING
     }
 }

@@ -5,7 +5,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 
 /**
- * An acceptor's beacon, each heartbeat interval, to all proposers, configured learners and registered clients.
+ * The status that an acceptor sends in each heartbeat interval to all proposers, configured learners and registered clients.
  *
  * @param storageId the acceptor's storage id
  * @param logId the log it belongs to, or {@link LogId#UNKNOWN}
@@ -17,8 +17,7 @@ import io.synod.protocol.StorageId;
  * @param watermark the highest watermark it heard
  * @param highestAccepted the highest instance that it accepted, or its trim point if that is higher
  * @param storedInstances how many accepted instances it holds
- * @param nearlyFull whether more than three quarters of its room is taken, or nearly all of its disk, so that something should be
- *     trimmed
+ * @param nearlyFull whether more than three quarters of its room or nearly all of its disk is used, so that a trim is needed
  */
 public record AcceptorBeacon(
         StorageId storageId,
@@ -40,9 +39,12 @@ public record AcceptorBeacon(
         FORMING,
         /** It votes. */
         VOTING,
-        /** It lost what it knew and was told to rejoin. It votes when the leader has made its new store a member. */
+        /** It lost its store and was told to rejoin. It votes once the leader has made its new store a member. */
         REJOINING,
-        /** It stays out: it lost what it knew (rule S10), was removed, belongs to another log than others do, or its store has failed. */
+        /**
+         * It does not vote, because it lost its store (rule S10), was removed, belongs to a different log than the other acceptors, or
+         * its store has failed.
+         */
         OUT
     }
 }

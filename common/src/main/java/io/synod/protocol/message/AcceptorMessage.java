@@ -1,6 +1,6 @@
 package io.synod.protocol.message;
 
-/** What acceptors are told. A {@code switch} over it has no {@code default}. */
+/** A message for acceptors. A {@code switch} over it has no {@code default}. */
 public sealed interface AcceptorMessage extends Message
         permits Accept,
         DeregisterLearner,

@@ -1,15 +1,16 @@
 package io.synod.protocol.message;
 
 /**
- * Asks a node to return a token. It goes to where the node is configured, or to a client's source address.
+ * Asks a node to return a token. The challenge is sent to the node's configured address, or to a client's source address.
  *
- * <p>A node sends it to an incarnation that it has not admitted, and acts on nothing of that incarnation until the token
- * is back. So neither a datagram of a former life nor a forged source has an effect beyond one small datagram.
+ * <p>A node challenges each incarnation that it has not admitted, and acts on nothing from that incarnation until the token comes
+ * back. So a datagram from a former incarnation or from a forged source causes nothing but one small datagram in reply.
  *
- * <p>A leader sends it as a <em>probe</em>, to find out whether a node runs at an address. A learner answers a probe
+ * <p>A leader also sends a challenge as a <em>probe</em>, to find out whether a node runs at an address. A learner answers a probe
  * with a {@link Report} too.
  *
- * @param token stands for the incarnation and a client's address, for some seconds; or for the address that is probed
+ * @param token identifies the challenged incarnation and a client's address, and is valid for some seconds. In a probe it identifies
+ *     the probed address
  */
 public record Challenge(long token) implements NodeMessage, LearnerMessage {
 
@@ -19,8 +20,8 @@ public record Challenge(long token) implements NodeMessage, LearnerMessage {
     }
 
     /**
-     * Returns whether a token is that of a probe: its upper half is zero. One token of admission in four billion looks
-     * the same, which only gives roles a message that they pass over.
+     * Returns whether a token belongs to a probe, which is the case if its upper half is zero. One in four billion admission tokens
+     * also looks like this. That is harmless, because the roles then only get a message that they ignore.
      */
     public static boolean isProbe(long token) {
         return token >>> Integer.SIZE == 0;

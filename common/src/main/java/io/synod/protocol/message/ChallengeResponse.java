@@ -13,8 +13,8 @@ public record ChallengeResponse(long token) implements NodeMessage, ProposerMess
     private static final long LEVEL_MASK = 0xFF;
 
     /**
-     * Returns the response by which a client tells the highest protocol level that it speaks. A build of level 2 passes
-     * over a response that it did not ask for, where it would refuse a new message.
+     * Returns the response by which a client announces the highest protocol level that it speaks. A response is used because a level-2
+     * build ignores a response that it did not ask for, whereas it would reject a new type of message.
      */
     public static ChallengeResponse ofLevel(int highest) {
         return new ChallengeResponse(LEVEL_PREFIX | highest);

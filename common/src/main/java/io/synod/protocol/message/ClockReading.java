@@ -1,7 +1,7 @@
 package io.synod.protocol.message;
 
 /**
- * Acceptor to proposers, beside each beacon from protocol level 3 on: what the acceptor's wall clock shows.
+ * Acceptor to proposers: the time on the acceptor's wall clock. It is sent with each beacon from protocol level 3 on.
  *
  * @param millis milliseconds since 1970, from 1 to {@link #MILLIS_MAX}
  */

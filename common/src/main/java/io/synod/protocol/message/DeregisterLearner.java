@@ -1,4 +1,4 @@
 package io.synod.protocol.message;
 
-/** Learner to acceptor: forget me. It binds to the incarnation that sends it. */
+/** Learner to acceptor: end my registration. It ends only a registration of the incarnation that sends it. */
 public record DeregisterLearner() implements AcceptorMessage {}

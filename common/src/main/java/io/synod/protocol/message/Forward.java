@@ -4,12 +4,12 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 
 /**
- * A proposer that does not lead, to the one that does: a client's submit. It is forwarded once and never again.
+ * Proposer to leader: a client's submit that reached a proposer that does not lead. A submit is forwarded at most once.
  *
- * @param logId the log that it is for
+ * @param logId the log that the entries are for
  * @param client the incarnation of the client
- * @param attempt the attempt of the submit, or {@link #NO_ATTEMPT} for entries that a former leader had queued: nobody
- *     is told when those are refused
+ * @param attempt the attempt of the submit, or {@link #NO_ATTEMPT} for entries that a former leader had queued. Nobody is told if
+ *     those entries are refused
  * @param entries the entries of the submit
  */
 public record Forward(LogId logId, long client, long attempt, Bytes entries) implements ProposerMessage {

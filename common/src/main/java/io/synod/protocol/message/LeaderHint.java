@@ -1,7 +1,8 @@
 package io.synod.protocol.message;
 
 /**
- * Proposer to client: who leads. Sent beside forwarding, so that the client goes there next time.
+ * Proposer to client: which proposer leads. A proposer sends the hint when it forwards a submit, so that the client sends its next
+ * submit directly to the leader.
  *
  * @param leaderId the id of the proposer that leads, or {@link #NOBODY}
  */

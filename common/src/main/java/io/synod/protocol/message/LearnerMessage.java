@@ -1,6 +1,6 @@
 package io.synod.protocol.message;
 
-/** What learners are told, also the one inside a client. A {@code switch} over it has no {@code default}. */
+/** A message for learners, including the learner inside a client. A {@code switch} over it has no {@code default}. */
 public sealed interface LearnerMessage extends Message
         permits Accepted,
         AcceptorBeacon,

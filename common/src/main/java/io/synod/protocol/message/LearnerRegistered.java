@@ -8,7 +8,7 @@ import io.synod.protocol.LogId;
  * @param logId the log the acceptor belongs to
  * @param trimPoint its trim point
  * @param watermark the highest watermark it heard
- * @param values whether it will send values, as the hi asked
+ * @param values whether the acceptor will send values, as the registration asked
  */
 public record LearnerRegistered(LogId logId, long trimPoint, long watermark, boolean values)
         implements LearnerMessage {}

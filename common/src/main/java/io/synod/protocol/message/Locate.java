@@ -4,13 +4,13 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 
 /**
- * Client to learner: which index has this value among the deliveries of this instance? The learner inside a client cannot
- * know it where values of others stand before it. A learner that has not delivered the instance yet, or delivers another
- * log, does not answer; the client asks again, or another.
+ * Client to learner: which index does this value have among the deliveries of this instance? The learner inside a client cannot know
+ * the index if values of other clients precede the value. A learner does not answer if it has not delivered the instance yet or
+ * delivers another log. The client then asks again, or asks another learner.
  *
  * @param logId the log
  * @param instance the instance that delivered the value
  * @param session the value's session
- * @param number the value's number in it, from 1
+ * @param number the value's number in its session, from 1
  */
 public record Locate(LogId logId, long instance, SessionId session, long number) implements LearnerMessage {}

@@ -3,9 +3,9 @@ package io.synod.protocol.message;
 import io.synod.protocol.membership.Memberships;
 
 /**
- * Any node but a client, to one that names another membership in the header of its datagrams: the newest two that it knows. To one that
- * knows a newer it is the question for that.
+ * Carries the newest two memberships that the sender knows. Any node except a client sends it to a node whose datagram headers name a
+ * different membership number. If the receiver knows a newer membership, the update serves as a request for that membership.
  *
- * @param memberships what the sender knows
+ * @param memberships the memberships that the sender knows
  */
 public record MembershipUpdate(Memberships memberships) implements NodeMessage {}

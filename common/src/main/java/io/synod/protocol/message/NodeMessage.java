@@ -1,6 +1,9 @@
 package io.synod.protocol.message;
 
-/** What nodes say to each other below the roles: roles see only probes and their responses. A {@code switch} over it has no {@code default}. */
+/**
+ * A message that the node's runtime handles, below the roles. Of these messages, roles see only probes and the responses to probes. A
+ * {@code switch} over it has no {@code default}.
+ */
 public sealed interface NodeMessage extends Message
         permits Challenge,
         ChallengeResponse,

@@ -3,7 +3,7 @@ package io.synod.protocol.message;
 import io.synod.protocol.Ballot;
 
 /**
- * Acceptor to proposer: a prepare or an accept came too late.
+ * Acceptor to proposer: a prepare or an accept was refused, because the acceptor has promised a higher ballot.
  *
  * @param refused the ballot of the message that was refused
  * @param promised the higher ballot the acceptor has promised

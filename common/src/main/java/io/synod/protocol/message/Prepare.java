@@ -4,9 +4,9 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.LogId;
 
 /**
- * 1A, proposer to acceptors: promise {@code ballot} for every instance, and tell what was accepted at or above
- * {@code from}. Repeated at the same ballot it asks for the page that begins at {@code from}: a lost page, the next one,
- * or one below the first {@code from}.
+ * 1A, proposer to acceptors: promise {@code ballot} for every instance, and report what was accepted at or above {@code from}. A
+ * further prepare at the same ballot asks for the page of the promise that begins at {@code from}. That may be a lost page, the next
+ * page, or a page below the {@code from} of the first prepare.
  *
  * @param ballot the ballot to promise
  * @param from the first instance that the answer is to cover, 1 or more

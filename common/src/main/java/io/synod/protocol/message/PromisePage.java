@@ -6,18 +6,18 @@ import io.synod.protocol.StorageId;
 import java.util.List;
 
 /**
- * 1B, acceptor to proposer: one page of a promise. It reports everything accepted in instances {@code from} to
- * {@code through}: an instance of that range that is neither listed nor trimmed was never accepted by this acceptor.
+ * 1B, acceptor to proposer: one page of a promise. It reports everything accepted in instances {@code from} to {@code through}: an
+ * instance of that range that is neither listed nor trimmed was never accepted by this acceptor.
  *
  * @param ballot the ballot promised
  * @param from the first instance the page covers
  * @param through the last instance the page covers; {@link #NOTHING_ABOVE} on the last page
  * @param entries what was accepted, by rising instance
- * @param trimPoint the acceptor's trim point: what is at or below it is decided and dropped, not empty
+ * @param trimPoint the acceptor's trim point. Instances at or below it are decided and dropped, and must not be taken as empty
  * @param watermark the highest watermark the acceptor heard
  * @param logId the log the acceptor belongs to
  * @param storageId the acceptor's own storage id
- * @param storageIds the storage ids the acceptor knows, by acceptor id, its own among them
+ * @param storageIds the storage ids that the acceptor knows, including its own, indexed by acceptor id
  */
 public record PromisePage(
         Ballot ballot,
@@ -31,7 +31,7 @@ public record PromisePage(
         List<StorageId> storageIds)
         implements ProposerMessage {
 
-    /** As {@link #through}: the acceptor has accepted nothing above the listed entries. */
+    /** The value of {@link #through} that says that the acceptor has accepted nothing above the listed entries. */
     public static final long NOTHING_ABOVE = Long.MAX_VALUE;
 
     public PromisePage {
@@ -39,7 +39,7 @@ public record PromisePage(
         storageIds = List.copyOf(storageIds);
     }
 
-    /** Returns the same with other storage ids of the acceptors. */
+    /** Returns a copy with another list of the acceptors' storage ids. */
     public PromisePage withStorageIds(List<StorageId> ids) {
         return new PromisePage(ballot, from, through, entries, trimPoint, watermark, logId, storageId, ids);
     }

@@ -1,6 +1,6 @@
 package io.synod.protocol.message;
 
-/** What proposers are told. A {@code switch} over it has no {@code default}. */
+/** A message for proposers. A {@code switch} over it has no {@code default}. */
 public sealed interface ProposerMessage extends Message
         permits AcceptRefused,
         Accepted,

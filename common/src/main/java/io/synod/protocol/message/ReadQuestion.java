@@ -3,7 +3,8 @@ package io.synod.protocol.message;
 import io.synod.protocol.LogId;
 
 /**
- * Learner to acceptor: how far have you accepted? Once it has delivered that much, what it shows is linearizable.
+ * Learner to acceptor: what is the highest instance that you have accepted? Once the learner has delivered as far as enough answers
+ * name, a read from it is linearizable.
  *
  * @param number numbers the learner's questions; the answer repeats it
  * @param logId the learner's log

@@ -3,18 +3,19 @@ package io.synod.protocol.message;
 import io.synod.protocol.LogId;
 
 /**
- * Learner (or client) to acceptor: register me, until the lease runs out. Repeated as a renewal, and at once when the
- * acceptor's incarnation or the wish for values changes.
+ * Learner (or client) to acceptor: register me until the lease runs out. The learner repeats the message to renew the lease. It
+ * repeats it at once when the acceptor's incarnation changes, or when the learner starts or stops wanting values from this acceptor.
  *
- * @param logId the log the learner knows, or {@link LogId#UNKNOWN}; an acceptor that is told of a log it lacks stays out
+ * @param logId the log that the learner knows, or {@link LogId#UNKNOWN}. An acceptor that is told of a log that it does not have stays
+ *     out
  * @param delivered the last instance the learner delivered
- * @param values whether this acceptor is to send values; the others send votes alone
- * @param envelopes whether the {@linkplain io.synod.protocol.entry.Envelopes envelopes} will do in the place of values
+ * @param values whether this acceptor is to send values; otherwise it sends only votes
+ * @param envelopes whether the acceptor may send {@linkplain io.synod.protocol.entry.Envelopes envelopes} instead of values
  */
 public record RegisterLearner(LogId logId, long delivered, boolean values, boolean envelopes)
         implements AcceptorMessage {
 
-    /** Asks for votes alone, or for whole batches. */
+    /** Creates a request for votes only or for whole batches, without envelopes. */
     public RegisterLearner(LogId logId, long delivered, boolean values) {
         this(logId, delivered, values, false);
     }

@@ -1,17 +1,17 @@
 package io.synod.protocol.message;
 
 /**
- * Learner to acceptor: send your accepteds of {@code first} to {@code last}. The answer is bounded, so the learner goes on
- * asking from where it ended.
+ * Learner to acceptor: send your votes for the instances {@code first} to {@code last} again. The answer is bounded in size, so the
+ * learner asks again from where the answer ended.
  *
  * @param first the first instance
  * @param last the last instance, at or above {@code first}
- * @param values whether the values are wanted, or votes alone
- * @param envelopes whether the {@linkplain io.synod.protocol.entry.Envelopes envelopes} will do in the place of values
+ * @param values whether the learner wants the values too, or only the votes
+ * @param envelopes whether the acceptor may send {@linkplain io.synod.protocol.entry.Envelopes envelopes} instead of values
  */
 public record ResendRequest(long first, long last, boolean values, boolean envelopes) implements AcceptorMessage {
 
-    /** Asks for votes alone, or for whole batches. */
+    /** Creates a request for votes only or for whole batches, without envelopes. */
     public ResendRequest(long first, long last, boolean values) {
         this(first, last, values, false);
     }

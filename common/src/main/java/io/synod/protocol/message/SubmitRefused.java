@@ -1,7 +1,7 @@
 package io.synod.protocol.message;
 
 /**
- * Proposer to client: none of the entries of that attempt were, or ever will be, proposed by its receiver.
+ * Proposer to client: the proposer that received this attempt has not proposed any of its entries, and never will.
  *
  * @param attempt the attempt of the submit
  * @param reason why
@@ -11,13 +11,13 @@ public record SubmitRefused(long attempt, Reason reason, int leaderId) implement
 
     /** Why a submit was refused. */
     public enum Reason {
-        /** The proposer's queue is full, or the acceptors are. */
+        /** The proposer's queue is full, or the acceptors are full. */
         OVERLOADED,
         /** Nobody leads at present. */
         NO_LEADER,
         /** A value exceeds the largest allowed size. */
         TOO_LARGE,
-        /** The entries do not fit the layout, or are not a client's to submit. */
+        /** The entries are malformed, or include a kind of entry that clients may not submit. */
         MALFORMED
     }
 }

@@ -4,12 +4,14 @@ import io.synod.protocol.LogId;
 import java.util.List;
 
 /**
- * A learner that may trim, to acceptors: drop what is at or below {@code instance}, as far as the trim quorum holds it.
+ * Learner to acceptors: trim the instances up to {@code instance}, as far as the trim quorum of learners holds them. Only a learner
+ * that may trim sends it.
  *
  * @param logId the log that is to be trimmed
- * @param instance the highest instance that is to go; 0 asks for the state alone
- * @param excluded the ids of learners that are not to be waited for
- * @param goneNanos an acceptor that heard one of these within this time waits for it all the same
+ * @param instance the highest instance to trim; 0 only asks for the acceptor's trim state
+ * @param excluded the ids of learners that the acceptor is not to wait for
+ * @param goneNanos how long an excluded learner must have been silent. An acceptor that heard the learner more recently still waits
+ *     for it
  */
 public record TrimRequest(LogId logId, long instance, List<Integer> excluded, long goneNanos)
         implements AcceptorMessage {
@@ -18,7 +20,7 @@ public record TrimRequest(LogId logId, long instance, List<Integer> excluded, lo
         excluded = List.copyOf(excluded);
     }
 
-    /** A request that waits for all. */
+    /** Creates a request that excludes no learner. */
     public TrimRequest(LogId logId, long instance) {
         this(logId, instance, List.of(), 0);
     }

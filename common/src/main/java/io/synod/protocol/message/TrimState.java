@@ -8,7 +8,8 @@ import java.util.List;
  * @param asked the highest instance that a learner has asked to trim
  * @param trimPoint how far this acceptor has trimmed
  * @param excluded the ids of learners that this acceptor does not wait for
- * @param held what each configured learner holds as far as this acceptor was told, by learner id; 0 if never told
+ * @param held the instance up to which each configured learner has reported to hold the log, indexed by learner id; 0 for a learner
+ *     that has not reported
  */
 public record TrimState(long asked, long trimPoint, List<Integer> excluded, List<Long> held) implements LearnerMessage {
     public TrimState {

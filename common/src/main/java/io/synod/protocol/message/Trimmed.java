@@ -1,8 +1,8 @@
 package io.synod.protocol.message;
 
 /**
- * Acceptor to whoever asked for, or proposed in, a trimmed instance: what is at or below {@code trimPoint} is decided and
- * dropped here.
+ * Acceptor to a node that asked for a trimmed instance or proposed in one: the instances at or below {@code trimPoint} are decided,
+ * and this acceptor has dropped them.
  *
  * @param trimPoint the acceptor's trim point
  */

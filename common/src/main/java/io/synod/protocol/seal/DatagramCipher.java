@@ -10,10 +10,12 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * Seals or opens datagrams of one epoch of one incarnation of a sender with AES-GCM: everything behind the header is encrypted, and the tag
- * covers that, the header, and whom the datagram is for, so that it opens nowhere else. The nonce is the datagram's
- * sequence: a counter, which a random nonce of 96 bits could not replace (by 2^32 datagrams, half a day at 100,000 a
- * second, two of them might be the same; NIST SP 800-38D, section 8.3). Not thread-safe.
+ * Seals or opens, with AES-GCM, the datagrams that one incarnation of a sender sends in one epoch. Everything after the header is
+ * encrypted. The tag covers the encrypted bytes, the header and the identity of the receiver, so no other node can open the datagram.
+ * Not thread-safe.
+ *
+ * <p>The nonce is the datagram's sequence number. A random 96-bit nonce would not be safe, because two nonces might collide within
+ * 2^32 datagrams, which is half a day at 100,000 datagrams a second (NIST SP 800-38D, section 8.3).
  */
 public final class DatagramCipher {
 
@@ -23,8 +25,9 @@ public final class DatagramCipher {
     public static final int HEADER_BYTES_MAX = 52;
 
     /**
-     * An epoch is so many datagrams, as a power of two: after 2^23 of any size, or 2^28 of some hundred bytes, an attacker's
-     * advantage would pass what RFC 9001 allows (section 6.6, appendix B), so each epoch has a key of its own.
+     * The base-2 logarithm of the number of datagrams in an epoch. Each epoch has its own key, because an attacker's advantage would
+     * exceed what RFC 9001 allows (section 6.6, appendix B) after 2^23 datagrams of any size, or 2^28 datagrams of a few hundred
+     * bytes.
      */
     static final int EPOCH_BITS = 23;
 
@@ -50,33 +53,36 @@ public final class DatagramCipher {
         }
     }
 
-    /** The id of the key that it was derived from. */
+    /** The id of the key that this cipher was derived from. */
     public int keyId() {
         return origin.id();
     }
 
-    /** Returns whether it was derived from this very key, and not from one that was read again, for the epoch of a sequence. */
-    @SuppressWarnings("ReferenceEquality") // cheap, and derived once more where a file of keys was read again
+    /**
+     * Returns whether this cipher was derived from the given key object, for the epoch of the given sequence number. An equal key that
+     * was read from its file again does not count.
+     */
+    @SuppressWarnings("ReferenceEquality") // identity is cheap to compare; a reloaded key only costs one more derivation
     public boolean isOf(SealKey sealKey, long sequence) {
         return origin == sealKey && isOf(sequence);
     }
 
-    /** Returns the lowest sequence of the epoch that a sequence belongs to. */
+    /** Returns the lowest sequence number of the epoch that {@code sequence} belongs to. */
     public static long firstOfEpoch(long sequence) {
         return sequence >>> EPOCH_BITS << EPOCH_BITS;
     }
 
-    /** Returns whether a sequence belongs to its epoch. */
+    /** Returns whether a sequence number belongs to this cipher's epoch. */
     public boolean isOf(long sequence) {
         return sequence >>> EPOCH_BITS == epoch;
     }
 
     /**
-     * Encrypts the bytes between the header and {@code end} where they are, and writes the tag behind them.
+     * Encrypts the bytes between the header and {@code end} in place, and writes the tag after them.
      *
-     * @param datagram from its first byte, with room for {@link #TAG_BYTES} behind {@code end}
+     * @param datagram the datagram, starting at index 0, with room for {@link #TAG_BYTES} after {@code end}
      * @param headerBytes how many bytes are not encrypted, {@link #HEADER_BYTES_MAX} at most
-     * @param sequence 1 or more, and never one that was sealed with before
+     * @param sequence the sequence number, 1 or more; it must never have been used for sealing before
      * @param receiver see {@link #receiverBytes}
      */
     public void seal(byte[] datagram, int headerBytes, int end, long sequence, byte[] receiver) {
@@ -89,11 +95,11 @@ public final class DatagramCipher {
     }
 
     /**
-     * Decrypts the bytes between the header and {@code end}, behind which the tag stands.
+     * Decrypts the bytes between the header and {@code end}, and verifies the tag that follows them.
      *
-     * @param opened gets what was decrypted, at the same place; another array than {@code datagram}
+     * @param opened receives the plain text at the same offsets; must be a different array from {@code datagram}
      * @param receiver see {@link #receiverBytes}
-     * @return whether the tag is right; otherwise {@code opened} holds nothing of worth
+     * @return whether the tag is valid; if not, the contents of {@code opened} must not be used
      */
     public boolean open(byte[] datagram, int headerBytes, int end, long sequence, byte[] receiver, byte[] opened) {
         try {
@@ -111,15 +117,17 @@ public final class DatagramCipher {
             throws GeneralSecurityException {
         nonce.putLong(SEQUENCE_AT, sequence);
         cipher.init(mode, key, new GCMParameterSpec(8 * TAG_BYTES, nonce.array()));
-        // In one piece, and with a receiver of 8 bytes in whole blocks: each remainder costs the cipher objects and calls.
+        // Header and receiver are passed in one call, and with a receiver of 8 bytes they fill whole blocks. Each partial block would
+        // cost the cipher extra allocations and calls.
         System.arraycopy(datagram, 0, covered, 0, headerBytes);
         System.arraycopy(receiver, 0, covered, headerBytes, receiver.length);
         cipher.updateAAD(covered, 0, headerBytes + receiver.length);
     }
 
     /**
-     * Returns what stands for a receiver in the data that the tag covers: its type and id, or a client's incarnation. That a client may
-     * draw the number of a node does no harm: what passes between the two kinds is sealed with other keys.
+     * Returns the bytes that identify a receiver in the authenticated data: its type and id, or a client's incarnation. A client's
+     * random incarnation may equal the bytes of a configured node. That is harmless, because datagrams to and from clients are sealed
+     * with different keys.
      */
     public static byte[] receiverBytes(NodeId receiver) {
         return ByteBuffer.allocate(RECEIVER_BYTES)

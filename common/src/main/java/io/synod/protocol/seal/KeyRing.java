@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a node: it seals with the first, and takes what is sealed with any. There is one, or two while keys are
- * rotated. All have the same scope.
+ * The keys of a node. The node seals with the first key, and accepts datagrams that are sealed with any of the keys. A ring has one
+ * key, or two while keys are rotated. All keys have the same scope.
  *
- * <p>Its text has a key a line, or between commas; what follows a {@code #} is a comment.
+ * <p>In the text of a ring, keys are separated by line breaks or commas, and a {@code #} begins a comment.
  *
  * @param keys one or two, with different ids
  */
@@ -40,7 +40,8 @@ public record KeyRing(List<SealKey> keys) {
     /**
      * Reads a ring's text.
      *
-     * @throws IllegalArgumentException saying what is wrong, in which line, and what is allowed, and nothing of a secret
+     * @throws IllegalArgumentException with a message that says what is wrong, in which line, and what is allowed. The message never
+     *     contains a secret
      */
     public static KeyRing parse(String text) {
         List<SealKey> keys = new ArrayList<>();
@@ -83,7 +84,7 @@ public record KeyRing(List<SealKey> keys) {
         return new KeyRing(keys.stream().map(SealKey::forClients).toList());
     }
 
-    /** The ring with its secrets, as {@link #parse} reads it, a key a line. */
+    /** Returns the ring with its secrets, one key per line, in the format that {@link #parse} reads. */
     public String text() {
         StringBuilder text = new StringBuilder();
         keys.forEach(key -> text.append(key.text()).append('\n'));

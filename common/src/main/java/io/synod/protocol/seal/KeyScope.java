@@ -5,17 +5,17 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What the holder of a key can speak as. */
+/** Says which kinds of node the holder of a key can act as. */
 public enum KeyScope {
-    /** As any node of the cluster: what acceptors, proposers, learners and replicas hold. */
+    /** The holder can act as any node of the cluster. Acceptors, proposers, learners and replicas hold such a key. */
     CLUSTER,
     /**
-     * As a client alone. It follows from the cluster key of the same id, and not the other way round: whoever holds it can
-     * neither read nor forge what nodes of the cluster say to each other.
+     * The holder can act only as a client. A client key is derived from the cluster key with the same id, but the cluster key cannot
+     * be derived from it. So the holder can neither read nor forge the datagrams between the cluster's nodes.
      */
     CLIENT;
 
-    /** The word for it in a file of keys. */
+    /** Returns the name of this scope in a key file. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

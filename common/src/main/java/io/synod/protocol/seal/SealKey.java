@@ -20,9 +20,9 @@ public final class SealKey {
     private final int id;
     private final KeyScope scope;
     private final byte[] secret;
-    /** Where keys for what a client says or is told come from. */
+    /** The secret from which the keys for datagrams to and from clients are derived. */
     private final byte[] clientSecret;
-    /** Where keys for what nodes of the cluster say to each other come from; null where that is not ours to say. */
+    /** The secret from which the keys for datagrams between the cluster's nodes are derived; null in a client key. */
     private final byte @Nullable [] memberSecret;
 
     SealKey(int id, KeyScope scope, byte[] secret) {
@@ -38,7 +38,7 @@ public final class SealKey {
         this.memberSecret = cluster ? SenderKeys.memberSecret(secret) : null;
     }
 
-    /** Draws a cluster key, by a generator that nobody can guess. */
+    /** Draws a new cluster key. The generator must be cryptographically secure. */
     public static SealKey draw(int id, RandomGenerator random) {
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
@@ -48,7 +48,8 @@ public final class SealKey {
     /**
      * Reads a key's text.
      *
-     * @throws IllegalArgumentException saying what is wrong and what is allowed, and nothing of the secret
+     * @throws IllegalArgumentException with a message that says what is wrong and what is allowed. The message never contains the
+     *     secret
      */
     public static SealKey parse(String text) {
         String[] words = text.strip().split("\\s+");
@@ -97,16 +98,16 @@ public final class SealKey {
         return scope;
     }
 
-    /** Returns the client key of this id: what clients are given in its place. */
+    /** Returns the client key with the same id, which clients are given instead of the cluster key. */
     public SealKey forClients() {
         return scope == KeyScope.CLIENT ? this : new SealKey(id, KeyScope.CLIENT, clientSecret);
     }
 
     /**
-     * Returns what the keys of senders are expanded from.
+     * Returns the secret from which the keys of senders are derived.
      *
      * @param withClient whether a client is sender or receiver
-     * @return null if the holder of this key has no part in it
+     * @return null if this is a client key and no client takes part
      */
     byte @Nullable [] familySecret(boolean withClient) {
         return withClient ? clientSecret : memberSecret;

@@ -9,12 +9,12 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives the keys of a sender's incarnation (HKDF-SHA256, RFC 5869) from a {@link SealKey}, one for each epoch of its
- * datagrams. Since the incarnation is part of what they are derived from, and numbers its datagrams, no nonce comes twice under one key, also after
- * a restart.
+ * Derives the keys of a sender's incarnation from a {@link SealKey} (HKDF-SHA256, RFC 5869), one key for each epoch of its datagrams.
+ * The incarnation is an input of the derivation, and each incarnation numbers its datagrams. So no nonce is used twice under one key,
+ * even after a restart.
  *
- * <p>There are two families: what passes between nodes of the cluster is sealed with keys that only a cluster key gives,
- * what a client says or is told with keys that the client key gives too. Not thread-safe.
+ * <p>There are two families of keys. The keys for datagrams between the cluster's nodes can be derived only from a cluster key. The
+ * keys for datagrams to and from clients can also be derived from the client key. Not thread-safe.
  */
 public final class SenderKeys {
 
@@ -28,17 +28,22 @@ public final class SenderKeys {
     private final ByteBuffer info = ByteBuffer.allocate(DATAGRAMS.length + 8 + 1 + 4 + 8 + 8);
     private final long clusterId;
 
-    /** @param clusterId keys of clusters with different ids differ, also under the same {@link SealKey} */
+    /**
+     * Creates the key derivation for one cluster.
+     *
+     * @param clusterId an input of the derivation, so that clusters with different ids get different keys from the same
+     *     {@link SealKey}
+     */
     public SenderKeys(long clusterId) {
         this.clusterId = clusterId;
     }
 
     /**
-     * Returns what seals, or opens, datagrams of a sender's incarnation to receivers of a type, those of one epoch.
+     * Returns the cipher for the datagrams that one incarnation of a sender sends to receivers of one type during one epoch.
      *
      * @param id the sender's configured id; 0 for a client
-     * @param sequence that of any datagram of the epoch
-     * @return null if the holder of {@code key} has no part in what passes between the two
+     * @param sequence the sequence number of any datagram of the epoch
+     * @return null if {@code key} is a client key and neither the sender nor the receiver is a client
      */
     public @Nullable DatagramCipher cipher(SealKey key, NodeType sender, int id, long incarnation, NodeType receiver,
             long sequence) {
@@ -70,8 +75,8 @@ public final class SenderKeys {
     }
 
     /**
-     * A secret is drawn at random or expanded from one, so there is nothing to extract (RFC 5869, section 3.3). A key is as
-     * long as the hash, so it is the first block of the expansion (section 2.3).
+     * Runs the expand step of HKDF. The extract step is not needed, because each secret is random or was expanded from a random secret
+     * (RFC 5869, section 3.3). A key is as long as the hash, so it is just the first block of the expansion (section 2.3).
      */
     private static byte[] expand(Mac hmac, byte[] secret, byte[] info) {
         try {

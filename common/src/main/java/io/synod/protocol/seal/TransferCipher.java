@@ -11,14 +11,16 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals what one node of the cluster sends another over a stream, in answer to one question, or opens it. The key is made for this
- * answer: it follows from the cluster's key, from what each side drew at random, and from what the answer is about. The
- * stream is cut into chunks (AES-GCM, their number as the nonce), of which the last says that it is. So nobody without the
- * cluster's key reads any of it, or changes, cuts, repeats or reorders it unnoticed. Used once, by one thread.
+ * Seals or opens the stream that one node of the cluster sends to another in answer to one request. Each answer has its own key, which
+ * is derived from the cluster key, a random salt from each side, and a description of the answer.
+ *
+ * <p>The stream is cut into chunks. Each chunk is sealed with AES-GCM, with the chunk's number as the nonce, and the last chunk is
+ * marked as the last. So without the cluster key nobody can read the stream, or change, truncate, replay or reorder it unnoticed. An
+ * object is used for one answer, by one thread.
  */
 public final class TransferCipher {
 
-    /** How many bytes each side draws at random. */
+    /** The size of the random salt that each side draws, in bytes. */
     public static final int SALT_BYTES = 16;
 
     public static final int HEADER_BYTES = Integer.BYTES;
@@ -34,10 +36,12 @@ public final class TransferCipher {
     private long chunks;
 
     /**
-     * @param sealKey a key of the cluster's nodes, not one of clients
-     * @param asked what the side that asks drew
-     * @param answered what the side that answers drew, for this answer alone
-     * @param about what was asked, and all that is said of the answer outside of it
+     * Creates the cipher for one answer.
+     *
+     * @param sealKey a cluster key, not a client key
+     * @param asked the salt of the requesting side
+     * @param answered the salt of the answering side, drawn for this answer alone
+     * @param about the request, and everything that is said about the answer outside the sealed stream
      */
     public TransferCipher(SealKey sealKey, long clusterId, byte[] asked, byte[] answered, String about) {
         byte[] secret = sealKey.familySecret(false);
@@ -59,9 +63,9 @@ public final class TransferCipher {
     /**
      * Seals the next chunk.
      *
-     * @param length how many of the bytes, up to {@link #CHUNK_BYTES_MAX}
-     * @param last whether none follows
-     * @return its header and what is sealed
+     * @param length how many of the bytes to seal, at most {@link #CHUNK_BYTES_MAX}
+     * @param last whether this is the last chunk
+     * @return the chunk's header, followed by the sealed bytes
      */
     public byte[] seal(byte[] bytes, int length, boolean last) {
         byte[] header = ByteBuffer.allocate(HEADER_BYTES)
@@ -74,18 +78,18 @@ public final class TransferCipher {
         }
     }
 
-    /** Returns how many bytes follow the header of a chunk; -1 if it is none. */
+    /** Returns how many bytes follow the header of a chunk, or -1 if the header is invalid. */
     public static int sealedBytes(byte[] header) {
         int length = ByteBuffer.wrap(header).getInt() & ~LAST;
         return length < TAG_BYTES || length > CHUNK_BYTES_MAX + TAG_BYTES ? -1 : length;
     }
 
-    /** Returns whether a chunk, whose tag is right, is the last. */
+    /** Returns whether a chunk is the last one. The result can be trusted only after the chunk's tag was verified. */
     public static boolean isLast(byte[] header) {
         return ByteBuffer.wrap(header).getInt() < 0;
     }
 
-    /** Opens the next chunk; null if it is not as it was sealed. */
+    /** Opens the next chunk. Returns null if the chunk fails authentication. */
     public byte @Nullable [] open(byte[] header, byte[] sealed) {
         try {
             return chunk(Cipher.DECRYPT_MODE, header, sealed, sealed.length);

@@ -7,22 +7,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a learner finds when it holds the conditions and moves of an append against the whole log, after everything that was delivered
- * before it was asked.
+ * The result of checking the conditions and consumer moves of an append against the whole log. The learner that checks them takes into
+ * account everything that was delivered before it was asked.
  *
- * @param conditions one for each condition, in their order
- * @param consumers where the consumer of each move is; {@link Place#NOWHERE} if it does not exist
+ * @param conditions one finding for each condition, in the order of the conditions
+ * @param consumers for each move, the present position of its consumer; {@link Place#NOWHERE} if the consumer does not exist
  * @param consumerCount how many consumers the log has
  */
 public record AppendFindings(LogId log, List<Finding> conditions, List<Place> consumers, int consumerCount) {
 
-    /** What became of a condition. The ordinals are sent. */
+    /** The result of checking one condition. The ordinals are used as wire codes. */
     public enum Kind {
-        /** The stream has no value from the condition's place up to the finding's. */
+        /** The stream has no value between the condition's place and the finding's place. */
         UNCHANGED,
         /** The stream has a value at the finding's place. */
         CHANGED,
-        /** Retention has dropped the condition's place; the log begins at the finding's. */
+        /** Retention has dropped the condition's place. The log now begins at the finding's place. */
         GONE
     }
 
@@ -39,7 +39,11 @@ public record AppendFindings(LogId log, List<Finding> conditions, List<Place> co
         return out.putInt(consumerCount).array();
     }
 
-    /** @throws IllegalArgumentException if the bytes are something else */
+    /**
+     * Reads what {@link #toBytes} wrote.
+     *
+     * @throws IllegalArgumentException if the bytes are malformed
+     */
     @SuppressWarnings("EnumOrdinal") // the ordinals are the codes
     public static AppendFindings read(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);

@@ -11,13 +11,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values, moves of consumers and conditions, of which all take effect at one place of the log or none. It is submitted as one value
- * with a key: the mark of a {@link LabeledValue} with kind 3, a flag for a key that counts (1 byte), the number of values (2), each as a
- * length (4) and a labeled value, the number of moves (1), each as a name and two places, and the number of conditions (1), each as a name
- * and a place.
+ * An append of values and consumer moves, with conditions. Either all values and moves take effect at one place of the log, or none
+ * does.
  *
- * @param hasKey whether its key is an idempotency key. Otherwise the key is only there so that the client asks for the verdict
- * @param values labeled values, each with its length before it, as in the body of a run
+ * <p>An append is submitted as one keyed value, which consists of these parts:
+ *
+ * <ol>
+ *   <li>the mark of a {@link LabeledValue}, with kind 3;
+ *   <li>the flag {@code hasKey} (1 byte);
+ *   <li>the number of values (2 bytes), then each value as a length (4 bytes) and a labeled value;
+ *   <li>the number of moves (1 byte), then each move as a name and two places;
+ *   <li>the number of conditions (1 byte), then each condition as a name and a place.
+ * </ol>
+ *
+ * @param hasKey whether the append's key is an idempotency key. Otherwise the key exists only to make the client ask a learner for the
+ *     verdict
+ * @param values the labeled values, each preceded by its length, as in the body of a block of values
  */
 public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves, List<Condition> conditions) {
 
@@ -28,7 +37,7 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
     public record Condition(String stream, Place since) {}
 
     /**
-     * Moves a consumer, if it is where the mover says.
+     * Moves a consumer to the place {@code to}, provided that the consumer is at the place {@code from}.
      *
      * @param from {@link Place#NOWHERE} for a consumer that does not exist yet
      * @param to {@link Place#NOWHERE} to delete the consumer
@@ -88,7 +97,7 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
         return values.get(index).slice(Integer.BYTES, values.get(index).length() - Integer.BYTES);
     }
 
-    /** Returns the one value that is submitted. */
+    /** Encodes the append as the single value that is submitted. */
     public Bytes toBytes() {
         List<Bytes> consumers = moves.stream().map(move -> Bytes.ofUtf8(move.consumer)).toList();
         List<Bytes> streams = conditions.stream().map(condition -> Bytes.ofUtf8(condition.stream)).toList();
@@ -115,12 +124,15 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
         return Math.toIntExact(parts.stream().mapToLong(part -> part.length() + overhead).sum());
     }
 
-    /** Returns the digest that tells this append from another under its key. It leaves the conditions out (rule T4). */
+    /**
+     * Returns the digest that distinguishes this append from another append with the same key. The digest leaves the conditions out
+     * (rule T4).
+     */
     public Digest identity() {
         return hasKey ? Digest.of(withConditions(List.of()).toBytes()) : Digest.NONE;
     }
 
-    /** Reads an append; returns null for bytes that are none, and so are a plain value. It never throws. */
+    /** Reads an append. Returns null if the bytes are not an append, in which case they count as a plain value. It never throws. */
     public static @Nullable AtomicAppend read(Bytes value) {
         if (LabeledValue.kindOf(value) != LabeledValue.KIND_APPEND) {
             return null;
@@ -173,7 +185,7 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
         return place.isNowhere() ? Place.NOWHERE : place;
     }
 
-    /** A name must come back as the same bytes, since snapshots keep the names of consumers. */
+    /** Reads a name. The name must encode back to the same bytes, because snapshots store the names of consumers. */
     private static String readName(ByteBuffer in) {
         byte[] bytes = new byte[Byte.toUnsignedInt(in.get())];
         in.get(bytes);

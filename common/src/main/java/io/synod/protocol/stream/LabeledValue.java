@@ -9,12 +9,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value with streams or headers, as the log has it: a mark (7 bytes), a kind (1), the number of streams (1), each as a length (1) and
- * its name, the length of the headers (2), each as a name (1 + bytes) and a text (2 + bytes), and the value itself. Bytes that do not fit
- * this layout are a plain value.
+ * A value with streams or headers, in the form in which the log stores it. Bytes that do not fit the following layout are a plain
+ * value.
  *
- * @param whole all of these bytes
- * @param headersAt where the length of the headers stands in them
+ * <ol>
+ *   <li>a mark (7 bytes) and a kind (1 byte);
+ *   <li>the number of streams (1 byte), then each stream as a length (1 byte) and a name;
+ *   <li>the total length of the headers (2 bytes), then each header as a length (1 byte), a name, a length (2 bytes) and a text;
+ *   <li>the application's value.
+ * </ol>
+ *
+ * @param whole the whole encoded value
+ * @param headersAt the offset in {@code whole} of the total length of the headers
  */
 public record LabeledValue(Bytes whole, int headersAt) {
 
@@ -34,7 +40,7 @@ public record LabeledValue(Bytes whole, int headersAt) {
         return value.length() >= MARK_BYTES && isMarkedAt(value, 0);
     }
 
-    /** Returns whether the mark stands at an offset, from which on there are 8 bytes or more. */
+    /** Returns whether the mark begins at an offset. At least 8 bytes must remain from that offset on. */
     public static boolean isMarkedAt(Bytes bytes, int offset) {
         return bytes.intAt(offset) == MARK_HIGH && (bytes.intAt(offset + Integer.BYTES) & ~KIND_BITS) == MARK_LOW;
     }

@@ -29,7 +29,8 @@ public record Labels(List<String> streams, Map<String, String> headers) {
     }
 
     /**
-     * Returns a value with these labels, as it is submitted; the value itself if there are none.
+     * Returns a value with these labels attached, in the form in which it is submitted. If there are no labels, the value is returned
+     * unchanged, unless it happens to begin with the mark of a labeled value.
      *
      * @throws IllegalArgumentException if the labels exceed a bound, which the message names
      */
@@ -37,7 +38,11 @@ public record Labels(List<String> streams, Map<String, String> headers) {
         return isEmpty() && !LabeledValue.isMarked(value) ? value : encode(value, false);
     }
 
-    /** @param hasMore whether another value of the same append follows */
+    /**
+     * Encodes a value with these labels.
+     *
+     * @param hasMore whether another value of the same append follows
+     */
     Bytes encode(Bytes value, boolean hasMore) {
         StreamLimits.requireAtMost(streams.size(), StreamLimits.STREAMS_A_VALUE_MAX, "a value", "streams");
         List<Bytes> names = new ArrayList<>(streams.size());

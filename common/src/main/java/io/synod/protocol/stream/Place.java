@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 /** The position of a value: its instance, and its index among the values of that instance. */
 public record Place(long instance, int index) implements Comparable<Place> {
 
-    /** Lies before every value. As the position of a consumer it says that there is no such consumer. */
+    /** A place before every value. As the position of a consumer, it means that the consumer does not exist. */
     public static final Place NOWHERE = new Place(0, 0);
 
     /** How many bytes a place has. */

@@ -5,16 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the values that belong to any of some streams.
+ * Selects the values that belong to at least one of the given streams.
  *
- * @param patterns at least one
+ * @param patterns the names and prefixes of the streams; at least one
  */
 public record StreamFilter(List<StreamFilter.Pattern> patterns) {
 
-    /** A reader may name so many streams and prefixes. */
+    /** The most streams and prefixes that a reader may name. */
     public static final int PATTERNS_MAX = 16;
 
-    /** The name of a stream, or what the names of several begin with. */
+    /** The name of one stream, or a prefix of the names of several streams. */
     public record Pattern(Bytes name, boolean isPrefix) {
 
         boolean matches(Bytes stream) {
@@ -24,7 +24,7 @@ public record StreamFilter(List<StreamFilter.Pattern> patterns) {
     }
 
     /**
-     * Reads names of streams, of which one that ends in an asterisk stands for a prefix.
+     * Creates a filter from names of streams. A name that ends in an asterisk is a prefix.
      *
      * @throws IllegalArgumentException if they exceed a bound, which the message names
      */
@@ -39,7 +39,11 @@ public record StreamFilter(List<StreamFilter.Pattern> patterns) {
                         : StreamLimits.name("stream", text.substring(0, text.length() - 1)), true);
     }
 
-    /** @param value null for a plain value */
+    /**
+     * Returns whether a value belongs to a selected stream.
+     *
+     * @param value null for a plain value, which never matches
+     */
     public boolean matches(@Nullable LabeledValue value) {
         if (value != null) {
             for (Bytes stream : value.streams()) {

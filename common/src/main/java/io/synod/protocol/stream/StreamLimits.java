@@ -10,7 +10,7 @@ public final class StreamLimits {
 
     public static final int STREAMS_A_VALUE_MAX = 8;
 
-    /** The names and values of a value's headers have so many bytes of UTF-8 together at most. */
+    /** The most bytes of UTF-8 that the names and texts of one value's headers may have together. */
     public static final int HEADER_BYTES_MAX = 4_096;
 
     public static final int VALUES_AN_APPEND_MAX = 1_000;
@@ -20,7 +20,10 @@ public final class StreamLimits {
     /** How many consumers a log may have (rule T8). */
     public static final int CONSUMERS_MAX = 4_096;
 
-    /** Learners remember the last position of so many streams, or of as many as the log remembers keys if those are fewer (rule T5). */
+    /**
+     * The most streams whose last position learners remember. If the log's limit on idempotency keys is lower, that limit applies
+     * instead (rule T5).
+     */
     public static final int REMEMBERED_STREAMS = 262_144;
 
     private static final int SHOWN_CHARS_MAX = 40;
@@ -37,9 +40,9 @@ public final class StreamLimits {
     }
 
     /**
-     * Returns the bytes of a name.
+     * Validates a name and returns its bytes.
      *
-     * @param kind what has the name, for the message
+     * @param kind the kind of thing that is named, for the error message
      */
     public static Bytes name(String kind, String name) {
         Bytes bytes = Bytes.ofUtf8(name);
@@ -54,7 +57,7 @@ public final class StreamLimits {
         return bytes;
     }
 
-    /** Returns whether a text has a form in UTF-8, and no control characters unless they are allowed. */
+    /** Returns whether a text can be encoded in UTF-8 and, unless {@code allowsControls} is set, has no control characters. */
     static boolean isText(String text, boolean allowsControls) {
         for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
             int point = text.codePointAt(i);

@@ -1,4 +1,7 @@
-/** The bytes of values that belong to streams, and of appends with conditions. Proposers and acceptors take them for plain values (rule T1). */
+/**
+ * The byte formats of values that belong to streams, and of conditional appends. Proposers and acceptors treat both as plain values
+ * (rule T1).
+ */
 @NullMarked
 package io.synod.protocol.stream;
 
