@@ -4,9 +4,10 @@ import io.synod.protocol.Mixing;
 import io.synod.protocol.NodeType;
 
 /**
- * Remembers when incarnations that are not admitted were last sent a challenge. Each has an interval of its own, so anyone who
- * replays datagrams of one incarnation keeps no other incarnation of the same node from being challenged. If two share a slot only the
- * newer is remembered, so there may be a challenge more, never one less. Not thread-safe.
+ * Remembers when each incarnation that is not admitted was last sent a challenge. Each incarnation has its own interval, so an
+ * attacker who replays the datagrams of one incarnation cannot keep another incarnation of the same node from being challenged. If two
+ * incarnations share a slot, only the newer one is remembered. That can cause an extra challenge, but never suppresses one. Not
+ * thread-safe.
  */
 final class ChallengeLimiter {
 
@@ -30,7 +31,7 @@ final class ChallengeLimiter {
         challengedNanos[slot] = nowNanos;
     }
 
-    /** An incarnation has responded: at another address it may be challenged at once. */
+    /** Notes that an incarnation has responded, so that it may be challenged again at once if it appears at another address. */
     void responded(NodeType type, int id, long incarnation) {
         long hash = hashOf(type, id, incarnation);
         int slot = slotOf(hash);

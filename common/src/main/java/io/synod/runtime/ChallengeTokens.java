@@ -12,9 +12,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tokens that an unknown incarnation must return. Nothing is stored for one that was sent: a token is a keyed hash (HMAC-SHA256,
- * cut to 64 bits) of the node's id, the incarnation, the incarnation admitted so far, a client's address and the time, under a
- * secret of this process.
+ * Issues and checks the tokens that an unknown incarnation must return. Issued tokens are not stored. A token is a keyed hash
+ * (HMAC-SHA256, truncated to 64 bits) of the node's id, its incarnation, the incarnation that is admitted so far, a client's address
+ * and the time. The key is a secret of this process.
  */
 final class ChallengeTokens {
 
@@ -40,8 +40,8 @@ final class ChallengeTokens {
     /**
      * Returns the token for an incarnation at this time.
      *
-     * @param admitted the incarnation of that node that is admitted now, or 0. Once another one is, the token is not valid any
-     *     more, so a late response of an earlier incarnation cannot replace it
+     * @param admitted the incarnation of that node that is admitted now, or 0. The token becomes invalid once another incarnation is
+     *     admitted, so a late response of an earlier incarnation cannot displace the new one
      * @param address a client's address; null for a configured node, which is known by its id at any address
      */
     long tokenFor(

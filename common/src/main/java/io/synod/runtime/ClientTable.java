@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The admitted clients, by incarnation: a hash table with linear probing, since it is used for every datagram, and a list in
- * the order in which they last sent something. A full table forgets the longest silent client.
+ * The admitted clients, by incarnation. The table is consulted for every datagram, so it is a hash table with linear probing. A list
+ * also orders the clients by when they last sent something. A full table forgets the client that has been silent for longest.
  */
 final class ClientTable {
 
@@ -33,7 +33,7 @@ final class ClientTable {
         return slots[slotOf(incarnation)];
     }
 
-    /** Returns the clients of which a datagram was acted on within a time, the latest first. */
+    /** Returns the clients from which a datagram was acted on within the last {@code nanos}, the most recent first. */
     List<Peer> heardWithin(long nanos, long nowNanos) {
         List<Peer> heard = new ArrayList<>();
         for (Peer client = newest; client != null; client = client.older) {
@@ -52,7 +52,7 @@ final class ClientTable {
         }
     }
 
-    /** Adds a client that is not in the table, in the place of the longest silent one if it is full. */
+    /** Adds a client that is not in the table. If the table is full, the client that has been silent for longest is removed. */
     Peer add(long incarnation) {
         Peer silent = oldest;
         if (size >= clientsMax && silent != null) {
@@ -73,7 +73,7 @@ final class ClientTable {
         size--;
         int gap = slotOf(client.node.incarnation());
         slots[gap] = null;
-        // The removed client may have displaced those behind the gap.
+        // Reinsert the clients after the gap, because the removed client may have pushed them out of their own slots.
         int mask = slots.length - 1;
         for (int slot = (gap + 1) & mask; slots[slot] != null; slot = (slot + 1) & mask) {
             Peer moved = slots[slot];
@@ -92,7 +92,7 @@ final class ClientTable {
         }
     }
 
-    /** The slot where a client is, or where it belongs. */
+    /** Returns the slot that holds a client, or the free slot where that client belongs. */
     private int slotOf(long incarnation) {
         int mask = slots.length - 1;
         int slot = (int) Mixing.mix(incarnation) & mask;

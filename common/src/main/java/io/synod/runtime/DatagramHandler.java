@@ -12,7 +12,7 @@ public interface DatagramHandler {
      *
      * @param datagram the payload, from position to limit; valid only during the call
      * @param source the address in the packet
-     * @return whether it was acted on: it is new and genuine
+     * @return whether the datagram was acted on, which means that it is authentic and not a replay
      */
     boolean handle(ByteBuffer datagram, SocketAddress source);
 }

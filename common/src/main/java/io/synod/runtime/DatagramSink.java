@@ -10,24 +10,24 @@ import org.jspecify.annotations.Nullable;
 public interface DatagramSink {
 
     /**
-     * Called on the loop's thread; must not wait, nor throw: an exception fails the node.
+     * Sends a datagram. It is called on the loop's thread and must not block. It must not throw, because an exception fails the node.
      *
-     * @param to whom the datagram is for
+     * @param to the destination
      * @param learned the address of a client, or of a node that is no member; null for a configured node, whose address the sink knows
      * @param datagram the bytes from position to limit, valid only during this call
      */
     void send(NodeId to, @Nullable SocketAddress learned, ByteBuffer datagram);
 
-    /** How many bytes of datagrams can wait for this node until it reads them, 1 or more. Called on the loop's thread. */
+    /** Returns the size of this node's receive buffer in bytes, 1 or more. Called on the loop's thread. */
     default int receiveBufferBytes() {
         return 1 << 20;
     }
 
-    /** Who belongs to the cluster has changed, and with it where some are. Called on the loop's thread. */
+    /** Tells the sink that the members have changed, and with them possibly some addresses. Called on the loop's thread. */
     default void use(Memberships memberships) {}
 
     /**
-     * A node that belongs to no cluster yet is at an address. Called on the loop's thread.
+     * Tells the sink the address of a node that is not a member yet. Called on the loop's thread.
      *
      * @param address {@code host:port}
      */

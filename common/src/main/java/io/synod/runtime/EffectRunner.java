@@ -16,27 +16,27 @@ import org.jspecify.annotations.Nullable;
  * Carries out the effects of a round in the only safe order (rule S2):
  *
  * <ol>
- *   <li>Writes join the next group. At most one commit is in flight.
- *   <li>Messages that wait for durability are queued behind the newest commit: the next group, if it has any writes, or
- *       else the one in flight. They are queued before a commit is handed over, since storage may report it at once.
- *       Without either, everything written so far is durable and they leave.
- *   <li>If no commit is in flight, the next group is handed over: a store with a thread of its own starts before the network is
- *       served.
- *   <li>Messages that may go now are posted.
+ *   <li>Writes are added to the next group commit. At most one commit is in flight.
+ *   <li>Messages that must wait for durability are queued behind the newest commit. That is the next group if it has any writes, and
+ *       otherwise the commit in flight. If there is neither, everything written so far is durable, and the messages are posted at
+ *       once. Messages are queued before a commit is handed to storage, because storage may report the commit immediately.
+ *   <li>If no commit is in flight, the next group is handed to storage, so that a store with its own thread starts to write before the
+ *       network is served.
+ *   <li>Messages that need not wait are posted.
  *   <li>Outputs are handed on last, so that a slow or failing receiver of outputs delays neither disk nor network.
  * </ol>
  *
- * When a commit fails, nothing is handed to storage any more and nothing that waits for durability leaves, ever: the page
- * cache may show what the disk lacks, so there is no retry.
+ * <p>After a commit has failed, nothing more is handed to storage, and no message that waits for durability is ever sent. The commit
+ * is not retried, because the page cache may show data that the disk lacks.
  *
- * <p>What waits behind a slow commit is bounded in messages and bytes. At half of a bound there is a backlog, until a quarter is
- * left: roles are told, and refuse what would add to it. Beyond the bound, which resent messages and reports can still reach, the
- * oldest are dropped. They are repaired like messages that the network lost: their receivers ask again, and for the oldest they
- * most likely have, so that the answer is queued already. Not thread-safe.
+ * <p>The messages that wait behind a slow commit are bounded in number and in bytes. A backlog begins at half of a bound and ends when
+ * only a quarter is left. Roles are told of the backlog, and refuse work that would add to it. Resent messages and reports can still
+ * exceed the bound, and then the oldest messages are dropped. That loss is repaired like a loss in the network, by the receivers
+ * asking again. For the oldest messages they have most likely asked already, so a new answer is already in the queue. Not thread-safe.
  */
 final class EffectRunner {
 
-    /** Takes messages that may leave. */
+    /** Takes the messages that may be sent now. */
     @FunctionalInterface
     interface Post {
         void post(NodeId to, Message message);
@@ -59,7 +59,7 @@ final class EffectRunner {
     private List<Write> nextGroup = new ArrayList<>();
     private List<Write> spare = new ArrayList<>();
 
-    /** What waits for the commit in flight, and for the next one. */
+    /** The messages that wait for the commit in flight, and those that wait for the next commit. */
     private ArrayDeque<Outgoing> behindInFlight = new ArrayDeque<>();
 
     private ArrayDeque<Outgoing> behindNext = new ArrayDeque<>();
@@ -81,7 +81,7 @@ final class EffectRunner {
         this.counters = counters;
     }
 
-    /** Carries out what was recorded and clears it. */
+    /** Carries out the effects that the roles recorded, and clears them. */
     void carryOut(Effects effects) {
         addToNextGroup(effects.writes());
         queue(effects.afterCommit());
@@ -97,7 +97,10 @@ final class EffectRunner {
         effects.clear();
     }
 
-    /** Returns whether storage leaves the commit in flight to {@link Storage#commitHere}; once for each, since that may take longer than a round. */
+    /**
+     * Returns whether storage expects a call of {@link Storage#commitHere} for the commit in flight. It returns true only once for
+     * each commit, because that call may last longer than a round.
+     */
     boolean takeLeftCommit() {
         if (taken == handedOver || !isCommitInFlight() || !storage.leavesCommit()) {
             return false;
@@ -133,7 +136,7 @@ final class EffectRunner {
         return storageFailure;
     }
 
-    /** Returns the number of the commit after which all that was written so far, in {@code effects} too, is durable. */
+    /** Returns the number of the commit that makes all writes so far durable, including those that are still in {@code effects}. */
     long commitOf(Effects effects) {
         return nextGroup.isEmpty() && effects.writes().isEmpty() ? handedOver : handedOver + 1;
     }
@@ -154,7 +157,7 @@ final class EffectRunner {
         return waitingBytes;
     }
 
-    /** Returns whether so much waits for commits that nothing should add to it. */
+    /** Returns whether so many messages wait for commits that roles should not add more. */
     boolean isBacklogged() {
         int share = backlogged ? 4 : 2;
         backlogged = waitingMessages() > bounds.waitingMessagesMax() / share
@@ -209,7 +212,7 @@ final class EffectRunner {
         nextGroup = spare;
         nextGroup.clear();
         spare = group;
-        // Nothing waits for the previous commit any more: it is durable.
+        // The previous commit is durable, so its queue is empty and can be reused for the next commit.
         ArrayDeque<Outgoing> released = behindInFlight;
         behindInFlight = behindNext;
         behindNext = released;

@@ -11,24 +11,36 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the acceptors of logs that others have continued, as when a destroyed one comes back from a copy. They go on voting in their log if
- * nobody has told them that it ended, and most of what they say does not name it.
+ * Recognizes acceptors of a log that has ended because another log continues it. Such an acceptor appears, for example, when a
+ * destroyed acceptor is brought back from a copy. It keeps voting in its old log unless it is told that the log has ended, and most of
+ * its messages do not name that log.
  */
 final class EndedLogs {
 
     private final @Nullable Continuation continuation;
 
-    /** @param continuation what the cluster's log takes over from former ones; null for nothing */
+    /**
+     * Creates the check for one node.
+     *
+     * @param continuation what the cluster's log takes over from former logs; null if it takes over nothing
+     */
     EndedLogs(@Nullable Continuation continuation) {
         this.continuation = continuation;
     }
 
-    /** @param known what the node knows of its own log, which names the one that it continues */
+    /**
+     * Returns whether a log has ended.
+     *
+     * @param known the memberships of the node's own log, which name the log that it continues
+     */
     boolean include(LogId log, Memberships known) {
         return continuation != null && continuation.ends(log) || log.isKnown() && log.equals(known.continues());
     }
 
-    /** Returns whether the present incarnation of a peer has said, now or before, that its store is of a log that ended. */
+    /**
+     * Returns whether the present incarnation of a peer has said, in these messages or earlier, that its store belongs to an ended
+     * log.
+     */
     boolean includeStoreOf(Peer from, List<Message> messages, Memberships known) {
         boolean any = continuation != null || known.continues().isKnown();
         for (int i = 0; any && i < messages.size(); i++) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Drives a {@link Node}, on one thread at a time: drain the socket, take the store's report, run the tasks in the mailbox, end the
- * round, send, and wait for the next datagram or deadline. It never spins, and sleeps only to let fragments gather.
+ * round, send, and wait for the next datagram or deadline. It never spins, and it sleeps only to let fragments accumulate.
  *
  * <pre>
  *   NEW ──run()──▶ RUNNING ──stop()──▶ STOPPED
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  *    └──stop()──▶ STOPPED
  * </pre>
  *
- * The node belongs to the thread of {@link #run}. Where it runs commits or side tasks, another thread drives the node from the moment in
- * which one takes long. All other methods may be called by any thread. A loop runs once.
+ * The thread that calls {@link #run} drives the node. If that thread runs a commit or a side task that takes long, a second
+ * thread takes over the node. All other methods may be called by any thread. A loop runs only once.
  */
 public final class EventLoop implements Runnable, CommitReports {
 
@@ -44,9 +44,12 @@ public final class EventLoop implements Runnable, CommitReports {
 
     private static final int TASKS_PER_ROUND_MAX = 256;
 
-    /** A loop that finds more datagrams at once is not woken too often, and a rest might overflow its buffer. */
+    /**
+     * The loop rests only if its last drain found at most this many datagrams. A loop that finds more is not being woken too often,
+     * and a rest might overflow its receive buffer.
+     */
     private static final int REST_DATAGRAMS_MAX = 16;
-    /** A waiting loop has a round at least this often, so that the time of its last round shows whether it runs. */
+    /** An idle loop runs a round at least this often, so that the time of its last round shows whether it is alive. */
     private static final long WAIT_NANOS_MAX = 1_000_000_000L;
 
     private sealed interface Report permits Durable, NotDurable {}
@@ -75,7 +78,7 @@ public final class EventLoop implements Runnable, CommitReports {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private volatile long lastRoundNanos;
     private final AtomicLong rounds = new AtomicLong();
-    /** The time of the round; as the next three, only for the thread that drives. */
+    /** The time of the current round. Only the driving thread uses this field and the next three. */
     private long roundNanos;
     private int received;
     private boolean hasReceived;
@@ -124,7 +127,7 @@ public final class EventLoop implements Runnable, CommitReports {
         }
     }
 
-    /** Drives the node until it ends, and while another thread does, waits to take over from that one. */
+    /** Drives the node until the loop ends. While the other thread drives the node, this thread waits to take over. */
     private void drive(boolean drives) {
         boolean isHere = drives;
         try {
@@ -139,7 +142,7 @@ public final class EventLoop implements Runnable, CommitReports {
                 }
             }
         } catch (Throwable e) {
-            // Whatever it is, nothing drives the node any more: this must be visible from outside.
+            // Whatever was thrown, no thread drives the node any more, and callers must be able to see that.
             end(e);
         }
     }
@@ -157,7 +160,7 @@ public final class EventLoop implements Runnable, CommitReports {
 
     private void end(@Nullable Throwable cause) {
         if (isEnded()) {
-            return; // another thread drove the node, and knows why it ended
+            return; // the other thread was driving, and has recorded why the loop ended
         }
         failure = cause;
         state.set(cause == null ? State.STOPPED : State.FAILED);
@@ -168,7 +171,7 @@ public final class EventLoop implements Runnable, CommitReports {
         refuseMailbox();
     }
 
-    /** Returns whether this thread still drives the node. */
+    /** Runs one round, and returns whether this thread still drives the node. */
     private boolean round() throws IOException {
         for (SideTask task = sideTasks.take(); task != null; task = sideTasks.take()) {
             leave();
@@ -186,17 +189,17 @@ public final class EventLoop implements Runnable, CommitReports {
         if (received > 0 || tasks > 0 || reported || roundNanos - node.nextDeadlineNanos() >= 0) {
             return endRound();
         }
-        // Only after a drain that found nothing, so datagrams that came during the last round are not left waiting.
+        // The loop waits only after a drain that found nothing, so datagrams that came during the last round are not left waiting.
         await();
         return true;
     }
 
-    /** Returns whether this thread still drives the node. */
+    /** Ends the round and sends its datagrams. Returns whether this thread still drives the node. */
     private boolean endRound() throws IOException {
         do {
             node.endRound(roundNanos);
             if (node.isFailed()) {
-                return true; // what the transport holds is of the pass that failed, and is dropped when it is closed
+                return true; // the unsent datagrams belong to the failed pass; closing the transport drops them
             }
             transport.flush();
             rounds.lazySet(rounds.getPlain() + 1);
@@ -229,25 +232,28 @@ public final class EventLoop implements Runnable, CommitReports {
     }
 
     /**
-     * Has a side task done. Called by the loop's thread, that one does it after the round, while such tasks are quick; otherwise the task's own
-     * thread is woken.
+     * Runs a side task after the round, or wakes the task's own thread. If the caller is the loop's thread, the loop runs the task
+     * itself as long as side tasks are quick. In all other cases the task's own thread is woken.
      */
     public void runOrWake(SideTask task) {
         if (ownership.isHereOrAway()) {
             sideTasks.add(task);
         }
-        // Asked again, since another thread may just have taken over, and found nothing.
+        // Check again, because the other thread may have taken over and looked at the queue just before the task was added.
         if (!ownership.isHereOrAway() || isEnded()) {
             task.wake();
         }
     }
 
-    /** To be called before a thread waits for something of this loop: if it is the loop's, in a side task, another drives from now on. */
+    /**
+     * Must be called before a thread waits for a result of this loop. If the caller is the loop's own thread, inside a side task, the
+     * other thread takes over the node at once.
+     */
     public void beforeWaiting() {
         ownership.giveUp();
     }
 
-    /** Lets the next fragments of a long message gather in the socket, so that one round takes several. */
+    /** Sleeps briefly while the next fragments of a long message accumulate in the socket, so that one round takes several. */
     private void rest() {
         long nanos = node.takeRestNanos();
         if (nanos > 0 && received <= REST_DATAGRAMS_MAX && mailboxTasks.get() == 0 && report.get() == null
@@ -271,7 +277,8 @@ public final class EventLoop implements Runnable, CommitReports {
 
     private boolean onDatagram(ByteBuffer datagram, SocketAddress source) {
         if (!hasReceived) {
-            // With a time from before the drain, a loop that was preempted would measure round trips that are too short.
+            // Read the clock again. If this thread was descheduled since the last reading, that reading would make round trips seem
+            // too short.
             hasReceived = true;
             roundNanos = nanoClock.getAsLong();
         }
@@ -279,7 +286,7 @@ public final class EventLoop implements Runnable, CommitReports {
     }
 
     private int runTasks() {
-        // Tasks that come meanwhile wait for the next round, so that callers cannot delay the network.
+        // Tasks that arrive meanwhile wait for the next round, so that callers cannot delay the handling of datagrams.
         int bound = Math.min(mailboxTasks.get(), TASKS_PER_ROUND_MAX);
         for (int ran = 0; ran < bound; ran++) {
             // Tasks that a failed node would not run are left for end(), which completes their futures.
@@ -339,7 +346,7 @@ public final class EventLoop implements Runnable, CommitReports {
         try {
             answer.complete(call.call(nowNanos, effects));
         } catch (RuntimeException | Error e) {
-            // Both the caller and the node learn of it; for the node it is a broken invariant like any other.
+            // The exception reaches both the caller and the node. The node treats it like any other broken invariant.
             answer.completeExceptionally(e);
             throw e;
         }
@@ -381,7 +388,7 @@ public final class EventLoop implements Runnable, CommitReports {
         mailbox.add(mail);
         wakeIfWaiting();
         if (isEnded()) {
-            // The loop may have emptied its mailbox for good just before this was added.
+            // The loop may have ended and emptied its mailbox just before this task was added.
             refuseMailbox();
         }
         return true;
@@ -450,7 +457,10 @@ public final class EventLoop implements Runnable, CommitReports {
         }
     }
 
-    /** Has something done once the loop has ended, on its thread; or at once, on this one, if it has. It must not wait. */
+    /**
+     * Runs an action on the loop's thread when the loop ends. If the loop has already ended, the action runs at once on the calling
+     * thread. The action must not block.
+     */
     public void whenEnded(Runnable action) {
         var unused = ended.thenRun(action);
     }
@@ -463,7 +473,7 @@ public final class EventLoop implements Runnable, CommitReports {
         } catch (TimeoutException e) {
             return false;
         } catch (ExecutionException e) {
-            throw new IllegalStateException(e); // it is only ever completed with a state
+            throw new IllegalStateException(e); // cannot happen: the future is never completed exceptionally
         }
     }
 

@@ -8,12 +8,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place in a network that lies inside one process. Nodes that are attached to it, or to its neighbours, hand each other their
- * datagrams in memory, without a socket. Tests cut hosts off and halt them. Thread-safe.
+ * A host in a network that exists only inside one process. The nodes that are attached to the hosts of one such network exchange
+ * datagrams in memory, without a socket. Tests can partition and pause hosts. Thread-safe.
  */
 public final class InProcessHost {
 
-    /** The configured nodes at all hosts of the network. Clients are known by their addresses, as anywhere. */
+    /** The configured nodes on all hosts of the network. Clients are found by their addresses, as on a real network. */
     private final Map<NodeId, InProcessTransport> nodes;
     private volatile int side;
     private volatile @Nullable CompletableFuture<Boolean> pause;
@@ -84,7 +84,7 @@ public final class InProcessHost {
         return pause != null;
     }
 
-    /** Returns when the host is not halted. */
+    /** Blocks while the host is paused. */
     void awaitRunning() {
         for (CompletableFuture<Boolean> halted = pause; halted != null; halted = pause) {
             halted.join();

@@ -21,7 +21,7 @@ final class InProcessTransport implements Transport {
     private static final int QUEUE_BYTES_MAX = 8 << 20;
     private static final int RECEIVED_TOGETHER_MAX = 256;
 
-    /** Where a node of the network is. Each transport has one, so two are equal only if they are the same. */
+    /** The address of a node in the in-process network. Each transport has exactly one, so addresses are compared by identity. */
     private static final class Address extends SocketAddress {
 
         private static final long serialVersionUID = 1L;
@@ -46,7 +46,7 @@ final class InProcessTransport implements Transport {
     private final Address address = new Address(this);
     private final ConcurrentLinkedQueue<Datagram> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger queuedBytes = new AtomicInteger();
-    /** The datagrams of the round for nodes of the network. Only the loop's thread uses the list. */
+    /** The datagrams of this round for nodes of the in-process network. Only the loop's thread uses the list. */
     private final List<Datagram> outgoing = new ArrayList<>();
     private volatile @Nullable Thread waiting;
     private volatile boolean woken;
@@ -93,7 +93,7 @@ final class InProcessTransport implements Transport {
     @Override
     public void flush() throws IOException {
         host.awaitRunning();
-        // Other machines come first, since their answers take longer.
+        // Datagrams for other machines are sent first, because their answers take longer.
         if (socket != null) {
             socket.flush();
         }
@@ -125,7 +125,7 @@ final class InProcessTransport implements Transport {
             socket.await(nanosMax);
         } else if (queue.isEmpty() && !woken) {
             LockSupport.parkNanos(this, nanosMax);
-            // An interrupted thread would never wait again, so an interrupt counts as one wake-up.
+            // An interrupted thread would never park again, so the interrupt is cleared and counts as one wake-up.
             Thread.interrupted();
         }
         waiting = null;

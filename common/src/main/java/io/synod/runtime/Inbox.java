@@ -28,16 +28,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks datagrams in this order: header, checksum or seal (see {@link Seals}), sender (see {@link PeerGuard}), contents as a whole,
- * rights. One that fails is dropped and counted under its reason. Nothing of a datagram is acted on, and no fragment kept, before all
- * of it has passed. Not thread-safe.
+ * Checks received datagrams and passes their messages on. The checks run in this order: the header, the checksum or seal (see
+ * {@link Seals}), the sender (see {@link PeerGuard}), the whole contents, and the sender's right to send each message. A datagram that
+ * fails a check is dropped and counted by reason. No message is acted on, and no fragment is kept, until the whole datagram has
+ * passed. Not thread-safe.
  */
 final class Inbox {
 
-    /** After this long without another fragment nobody sends the message again. */
+    /** An incomplete message is dropped after this long without a fragment, because by then no sender is still repeating it. */
     private static final long FRAGMENTS_UNTOUCHED_NANOS_MAX = 10_000_000_000L;
 
-    /** No report is longer, and it is the longest message of a learner. */
+    /** An upper bound on the size of a report, which is the longest message that a learner sends. */
     private static final int REPORT_BYTES_MAX = 2_048;
 
     private final NodeType self;
@@ -138,7 +139,7 @@ final class Inbox {
         }
     }
 
-    /** Tells the memberships to a node that none of them names, which may have been removed while it was down (rule M24). */
+    /** Sends the memberships to a node that none of them names. That node may have been removed while it was down (rule M24). */
     private void tellStranger(Peer from, List<Message> messages) {
         counters.countRejected(RejectReason.SENDER_ID);
         for (Message message : messages) {
@@ -150,8 +151,9 @@ final class Inbox {
     }
 
     /**
-     * Compares the memberships that the sender and this node know. If the sender's is newer, nothing that it sent is acted on before this
-     * node knows it too (rule M3), since it may depend on it.
+     * Compares the sender's membership number with this node's, and returns whether the sender's messages may be acted on. If the
+     * sender knows a newer membership, its messages may depend on that membership, so none is acted on until this node knows the
+     * membership too (rule M3).
      */
     private boolean isOfKnownMembership(Peer from, List<Message> messages, long nowNanos) {
         int senders = reader.membershipNumber();
@@ -174,8 +176,9 @@ final class Inbox {
     }
 
     /**
-     * A node that forms a log takes only an acceptor's word for that there is one: others may remember one that is gone. Clients run on while
-     * a cluster recovers, and follow it into the log that continues theirs.
+     * Adopts the memberships of an update if they are newer and credible. An acceptor that is still forming a log believes only
+     * another acceptor that a log already exists, because other nodes may remember a log that is gone. A client keeps running while
+     * its cluster recovers, so it also adopts the memberships of a log that continues its own log.
      */
     private void adopt(Peer from, MembershipUpdate update, long nowNanos) {
         Memberships known = node.memberships();
@@ -188,14 +191,14 @@ final class Inbox {
         }
     }
 
-    /** Returns the {@linkplain Link#restNanos rest} that the last datagram of a link allows, once. */
+    /** Returns the {@linkplain Link#restNanos rest} that the last datagram of a link allows, and resets it to 0. */
     long takeRestNanos() {
         long nanos = restNanos;
         restNanos = 0;
         return nanos;
     }
 
-    /** Drops messages of which no fragment has come for long. */
+    /** Drops the incomplete messages that have received no fragment for a long time. */
     void expire(long nowNanos) {
         reassembler.expire(nowNanos);
         long dropped = reassembler.dropped();
@@ -226,9 +229,10 @@ final class Inbox {
     }
 
     /**
-     * Acts on a datagram of an admitted sender whose level this build does not speak. Ends this node if the sender knows a newer membership:
-     * whatever this node did could be wrong. Otherwise responds to a challenge, and tells a sender that knows an older one of the newest, so
-     * that it finds out by itself whether it must stop (rule M18).
+     * Handles a datagram from an admitted sender whose protocol level this build does not speak. If the sender knows a newer
+     * membership, this node stops, because anything that it did could be wrong. Otherwise this node answers any challenge. If the
+     * sender knows an older membership, this node also sends it the newest one, so that the sender can find out whether it must stop
+     * (rule M18).
      */
     private RejectReason judgeOtherLevel() {
         int senders = reader.membershipNumber();
@@ -273,7 +277,10 @@ final class Inbox {
         return null;
     }
 
-    /** A fragment does not name the type of its message, but the sender limits how long it can be. */
+    /**
+     * Rejects fragments of a message that is longer than this type of sender may send. A fragment does not name the type of its
+     * message, so only the length can be checked.
+     */
     private @Nullable RejectReason judgeFragments() {
         for (int i = 0; i < reader.fragmentCount(); i++) {
             if (reader.fragmentMessageBytes(i) > fragmentedBytesMax(reader.senderType())) {
@@ -297,7 +304,7 @@ final class Inbox {
         };
     }
 
-    /** A proposal, a prepare or a heartbeat must have a ballot of its sender's own. */
+    /** Returns false for an accept, a prepare or a heartbeat whose ballot does not belong to its sender. */
     private boolean isOwnBallot(Message message) {
         Ballot ballot = switch (message) {
             case Accept accept -> accept.ballot();
@@ -323,7 +330,8 @@ final class Inbox {
                 if (rejected == null) {
                     return null;
                 }
-                // A node that is probed for the first time answers before it is admitted, and has done nothing wrong.
+                // A node that is probed for the first time answers before it is admitted, so its token is not counted as a wrong
+                // token.
                 rejected = Challenge.isProbe(response.token()) ? RejectReason.NOT_ADMITTED : rejected;
             } else if (message instanceof Challenge challenge) {
                 received = challenge;
@@ -332,7 +340,7 @@ final class Inbox {
         Peer peer = guard.peer();
         boolean configured = !guard.isKnownByAddress();
         if (received != null && configured && peer != null) {
-            // Sent to the configured address of the node, so forging a challenge is of no use.
+            // The response goes to the node's configured address, so an attacker gains nothing by forging a challenge.
             outbox.respond(peer, received);
         }
         if (guard.mayChallenge(reader, nowNanos)) {
@@ -362,7 +370,10 @@ final class Inbox {
         }
     }
 
-    /** A token of admission has taken effect already, or was not needed. */
+    /**
+     * Passes a probe, or the response to a probe, to the roles. An admission token needs no further handling, because it has already
+     * taken effect or was not needed.
+     */
     private void deliverProbe(Peer from, Message message, long token, long nowNanos) {
         if (Challenge.isProbe(token) && from.node.type() != NodeType.CLIENT) {
             node.deliver(from.sender(), message, nowNanos);

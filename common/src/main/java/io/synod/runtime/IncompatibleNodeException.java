@@ -6,14 +6,17 @@ import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.membership.Memberships;
 import java.io.Serial;
 
-/** A node can take no part in the cluster's log, since it would do something else than the others: it stops before it acts on anything. */
+/**
+ * Thrown when a node cannot take part in the cluster's log, because it would behave differently from the other nodes. The node stops
+ * before it acts on anything.
+ */
 public final class IncompatibleNodeException extends RuntimeException {
 
     @Serial
     private static final long serialVersionUID = 1L;
 
     private IncompatibleNodeException(String message) {
-        super(message, null, false, false); // where it was thrown tells nobody anything
+        super(message, null, false, false); // a stack trace would not help the operator
     }
 
     static IncompatibleNodeException ofLevel(int level, Levels levels) {
@@ -35,9 +38,9 @@ public final class IncompatibleNodeException extends RuntimeException {
                 + ": give every service the same value");
     }
 
-    /** What health, logs and commands show of it. */
+    /** Returns only the message, which is what health reports, logs and commands show. */
     @Override
-    @SuppressWarnings("OverrideThrowableToString") // the name of the class is what must not show
+    @SuppressWarnings("OverrideThrowableToString") // operators must not see the class name
     public String toString() {
         return String.valueOf(getMessage());
     }

@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface LoopCall<T extends @Nullable Object> {
 
-    /**
-     * Called on the loop's thread. What it returns goes to another thread, so it must be immutable. What it throws fails the node.
-     */
+    /** Runs the call on the loop's thread. The result goes to another thread, so it must be immutable. An exception fails the node. */
     T call(long nowNanos, Effects effects);
 }

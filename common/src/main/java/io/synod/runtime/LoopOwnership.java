@@ -7,20 +7,24 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which thread drives a node. One thread does at a time, and it may leave the node for a commit or a side task. If that thread is not
- * back soon, another takes over, because a node that says nothing while its disk is slow would count as gone.
+ * Tracks which thread drives a node. Only one thread drives at a time, and it may leave the node to run a commit or a side task. If
+ * that thread does not return soon, another thread takes over. Otherwise the node would be silent while its disk is slow, and its
+ * peers would consider it dead.
  */
 final class LoopOwnership {
 
     private static final long AWAY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
-    /** What a node may be silent for in addition; the sum is little more than a heartbeat's interval. */
+    /**
+     * How often the waiting thread checks whether to take over. The node may stay silent for this long in addition to
+     * {@code AWAY_NANOS_MAX}, and the sum is little more than one heartbeat interval.
+     */
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
-    /** Holds the place of the thread that drives while it is away. */
+    /** Replaces the driving thread in {@code holder} while that thread is away. */
     private record Away(Thread thread, long sinceNanos) {}
 
     private final LongSupplier nanoClock;
-    /** The thread that drives, or an {@link Away}. */
+    /** The driving thread, or an {@link Away}. */
     private final AtomicReference<@Nullable Object> holder = new AtomicReference<>();
     private volatile @Nullable Thread substitute;
     private volatile boolean ended;
@@ -29,17 +33,20 @@ final class LoopOwnership {
         this.nanoClock = nanoClock;
     }
 
-    /** Makes this thread the first that drives. */
+    /** Makes the calling thread the first to drive the node. */
     void begin() {
         holder.set(Thread.currentThread());
     }
 
-    /** Leaves the node to whoever takes it over, until this thread is back. */
+    /** Marks the calling thread as away. Until it returns, the other thread may take over the node. */
     void leave() {
         holder.set(new Away(Thread.currentThread(), nanoClock.getAsLong()));
     }
 
-    /** Returns whether this thread drives the node; one that had left it is back, unless another has taken over. */
+    /**
+     * Returns whether the calling thread drives the node. If the thread was away, this call takes the node back, unless the other
+     * thread has taken over.
+     */
     boolean isHere() {
         Thread self = Thread.currentThread();
         Object held = holder.get();
@@ -47,13 +54,13 @@ final class LoopOwnership {
                 || (held instanceof Away away && away.thread == self && holder.compareAndSet(held, self));
     }
 
-    /** Returns whether this thread drives the node, or has left it and nobody has taken over yet. */
+    /** Returns whether the calling thread drives the node, or is away and has not been replaced yet. */
     boolean isHereOrAway() {
         Object held = holder.get();
         return (held instanceof Away away ? away.thread : held) == Thread.currentThread();
     }
 
-    /** If this thread has left the node, another takes over at once. */
+    /** If the calling thread is away, makes the other thread take over at once. */
     void giveUp() {
         if (holder.get() instanceof Away away && away.thread == Thread.currentThread()
                 && holder.compareAndSet(away, new Away(away.thread, away.sinceNanos - 2 * AWAY_NANOS_MAX))) {
@@ -61,7 +68,7 @@ final class LoopOwnership {
         }
     }
 
-    /** Waits until the thread that drives is away for long, and takes over; returns false when the loop has ended. */
+    /** Waits until the driving thread has been away for too long, and takes over the node. Returns false if the loop ends first. */
     boolean awaitTurn() {
         substitute = Thread.currentThread();
         while (!ended) {
@@ -71,12 +78,12 @@ final class LoopOwnership {
                 return true;
             }
             LockSupport.parkNanos(this, LOOK_NANOS);
-            Thread.interrupted(); // it would not wait again
+            Thread.interrupted(); // clears the interrupt, or the thread would never park again
         }
         return false;
     }
 
-    /** Nobody takes over any more. */
+    /** Marks the loop as ended, and releases the thread that waits to take over. */
     void end() {
         ended = true;
         LockSupport.unpark(substitute);

@@ -23,15 +23,17 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process on the network: checks what it receives, gives it to its roles, and carries out what they record. It owns no
- * thread and reads no clock: a loop calls it, on one thread at a time, with times that never fall.
+ * A process on the network. It checks the datagrams that it receives, gives their messages to its roles, and carries out the effects
+ * that the roles record. It owns no thread and reads no clock. A loop calls it, on one thread at a time, with times that never
+ * decrease.
  *
- * <p>A loop calls {@link #start} once, and then in each round: any number of {@link #receive}, {@link #execute}, {@link
- * #committed} and {@link #commitFailed}, then {@link #endRound}, by {@link #nextDeadlineNanos} at the latest.
+ * <p>A loop calls {@link #start} once. In each round it then makes any number of calls to {@link #receive}, {@link #execute},
+ * {@link #committed} and {@link #commitFailed}, and calls {@link #endRound} no later than {@link #nextDeadlineNanos}.
  *
- * <p>A round ends in passes: each role ends it, what all of them recorded is carried out, and if roles of the node have sent
- * each other messages, these are delivered and there is another pass. An exception from a role is a broken rule: nothing of
- * that pass is carried out, no datagram of the round is sent, and the node does nothing more.
+ * <p>The end of a round consists of one or more passes. In a pass, each role ends its round, and the effects of all roles are carried
+ * out. If the node's roles have sent messages to each other, these messages are delivered and another pass follows. An exception from
+ * a role means that a rule is broken. Then no effect of that pass is carried out, no datagram of the round is sent, and the node does
+ * nothing more.
  */
 public final class Node {
 
@@ -54,7 +56,7 @@ public final class Node {
     private final Inbox inbox;
     private final EffectRunner runner;
     private volatile Memberships memberships;
-    /** The commit that makes durable what the memberships in use rest on. */
+    /** The number of the commit that makes durable the state on which the current memberships are based. */
     private long membershipsCommit;
     private final ArrayDeque<Message> local = new ArrayDeque<>();
 
@@ -70,7 +72,7 @@ public final class Node {
      * Creates a node that is not started.
      *
      * @param roles the roles it hosts, no two of one type
-     * @param random draws the secret behind the tokens of challenges; it must not be guessable where forgery matters
+     * @param random draws the secret for the tokens of challenges; it must be unpredictable wherever forgery matters
      */
     public Node(
             NodeSettings settings,
@@ -144,7 +146,7 @@ public final class Node {
         }
     }
 
-    /** Runs a call from outside. What it throws fails the node. */
+    /** Runs a task that came from another thread. An exception from the task fails the node. */
     public void execute(LoopTask task, long nowNanos) {
         if (isDead()) {
             return;
@@ -157,7 +159,7 @@ public final class Node {
         }
     }
 
-    /** Ends a round: timers fire, messages between roles of the node are delivered, and all that was recorded is carried out. */
+    /** Ends a round. Timers fire, messages between the node's roles are delivered, and all recorded effects are carried out. */
     public void endRound(long nowNanos) {
         if (isDead()) {
             return;
@@ -191,7 +193,7 @@ public final class Node {
 
     /** Makes all roles use the memberships that one of them has recorded. */
     private void adoptRecorded(long nowNanos) {
-        // A role that is told of some may know of more.
+        // Loop, because a role that is told of new memberships may in turn record still newer ones.
         for (Memberships recorded = effects.memberships(); recorded != null; recorded = effects.memberships()) {
             effects.adopted();
             adopt(recorded, nowNanos);
@@ -203,9 +205,10 @@ public final class Node {
         return memberships;
     }
 
-    /** Uses other memberships from now on, in what it sends and in what its roles do. */
+    /** Switches the node to new memberships, both for the datagrams that it sends and for its roles. */
     void adopt(Memberships recorded, long nowNanos) {
-        // The first change makes the leader's lists those of all, so a proposer keeps whomever acceptors list too.
+        // The first change of members makes the leader's lists apply to all nodes. So a proposer also keeps the proposers and learners
+        // that the acceptors list.
         Memberships newMemberships = recorded.withOwn(settings.type() == NodeType.PROPOSER
                 ? settings.layout().withProposersAndLearnersOf(recorded.newest().layout())
                 : settings.layout());
@@ -215,11 +218,12 @@ public final class Node {
         }
         if (newest.number() == 1 && newest.layout().acceptorIds().equals(settings.layout().acceptorIds())
                 && !newest.quorums().equals(settings.quorums())) {
-            // An acceptor may have formed the log by its own: who counts others would break rules S4 and S6.
+            // The log may have been formed with other quorums than this node's. Counting by different quorums would break rules S4 and
+            // S6.
             throw IncompatibleNodeException.ofQuorums(newest.quorums(), settings.quorums());
         }
         Continuation configured = settings.continuation();
-        // Later memberships of a log that continues none tell nothing that the former ones did not.
+        // If the log continues no other log, checking its first known membership is enough, because later ones add no information.
         boolean wasJudged = memberships.number() > 0 && memberships.logId().equals(newMemberships.logId())
                 && !newMemberships.continues().isKnown();
         if (configured != null && settings.type() != NodeType.CLIENT && newest.number() > 0 && !wasJudged
@@ -236,22 +240,26 @@ public final class Node {
         }
         membershipsCommit = runner.commitOf(effects);
         if (changed) {
-            // Ahead of what is sent next, on which nobody acts who does not know them.
+            // Announce the memberships before any further message, because a peer that does not know them would drop that message.
             guard.forEachConfigured(this::tellMemberships);
         }
     }
 
     /**
-     * Hears another node from now on, and sends to it, though no membership names it yet: one that is to be added. Called on the loop's thread.
+     * Starts to receive from and send to a node that is about to be added, although no membership names it yet. Called on the loop's
+     * thread.
      *
-     * @param address {@code host:port} of its datagrams; empty for where it is configured here
+     * @param address the node's UDP address as {@code host:port}; empty to use the address in this node's configuration
      */
     public void expect(NodeId node, String address) {
         guard.know(node);
         network.expect(node, address);
     }
 
-    /** Tells a peer the memberships that this node uses, once it would remember them: others build on them for good (rule S2). */
+    /**
+     * Sends this node's memberships to a peer, but only once they would survive a restart of this node, because the peer relies on
+     * them permanently (rule S2).
+     */
     void tellMemberships(Peer peer) {
         if (runner.isDurable(membershipsCommit)) {
             outbox.tellMemberships(peer);
@@ -290,7 +298,7 @@ public final class Node {
         Throwable cause = runner.storageFailure();
         if (cause != null && !storageFailureReported) {
             storageFailureReported = true;
-            // No vote leaves after a failed sync (rule S2), not even one that has waited for its link.
+            // No vote may be sent after a failed sync (rule S2), not even a vote that is already queued in a link.
             links.giveUp();
             for (Role role : roles) {
                 role.onStorageFailed(cause.toString(), nowNanos, effects);
@@ -298,12 +306,15 @@ public final class Node {
         }
     }
 
-    /** Returns whether {@link #commitHere} is now to be called, the datagrams of the round having left; once for each commit. */
+    /**
+     * Returns whether the loop must now call {@link #commitHere}. The loop asks after it has sent the datagrams of the round. The
+     * result is true at most once for each commit.
+     */
     public boolean takeLeftCommit() {
         return !isDead() && runner.takeLeftCommit();
     }
 
-    /** As {@link Storage#commitHere}. The node may be driven by another thread meanwhile. */
+    /** Calls {@link Storage#commitHere}. Another thread may drive the node meanwhile. */
     public void commitHere() {
         storage.commitHere();
     }
@@ -313,7 +324,7 @@ public final class Node {
         report(() -> runner.committed(number), nowNanos);
     }
 
-    /** Storage reports that a commit failed: no message that states a promise or an accept ever leaves again. */
+    /** Storage reports that a commit failed. The node never again sends a message that states a promise or an accept. */
     public void commitFailed(long number, Throwable cause, long nowNanos) {
         report(() -> runner.commitFailed(number, cause), nowNanos);
     }
@@ -324,7 +335,7 @@ public final class Node {
         }
         useTime(nowNanos);
         if (inRound) {
-            report.run(); // what it throws ends the round
+            report.run(); // endRound catches any exception, and fails the node
             return;
         }
         try {
@@ -351,8 +362,8 @@ public final class Node {
     }
 
     /**
-     * Returns for how many nanoseconds the loop may leave datagrams waiting, since a long message is arriving over a slow line.
-     * It returns that once, and then 0.
+     * Returns how many nanoseconds the loop may leave datagrams waiting, because a long message is arriving over a slow network. The
+     * call resets that time to 0.
      */
     public long takeRestNanos() {
         return inbox.takeRestNanos();
@@ -380,12 +391,12 @@ public final class Node {
         return failure != null;
     }
 
-    /** What a role threw, or null. */
+    /** Returns the exception that failed the node, or null. */
     public @Nullable Throwable failure() {
         return failure;
     }
 
-    /** Why storage failed, or null. The node continues, and its roles know. */
+    /** Returns why storage failed, or null. After such a failure the node keeps running, and its roles are told. */
     public @Nullable Throwable storageFailure() {
         return runner.storageFailure();
     }
@@ -400,7 +411,7 @@ public final class Node {
     }
 
     /**
-     * Seals and opens with other keys from now on, as keys are rotated. Called on the loop's thread.
+     * Switches to other keys for sealing and opening, during a key rotation. Called on the loop's thread.
      *
      * @throws IllegalStateException if the node started without keys
      */
@@ -412,8 +423,8 @@ public final class Node {
     }
 
     /**
-     * Returns the id of the key that sealed the datagram of a configured node that was last acted on; 0 for none. May be called by
-     * any thread.
+     * Returns the id of the key with which a configured node sealed its last datagram that was acted on, or 0 if there is no such key.
+     * May be called by any thread.
      */
     public int keyIdOf(NodeId configured) {
         Peer peer = configured.type() == NodeType.CLIENT ? null : guard.find(configured);
@@ -453,12 +464,13 @@ public final class Node {
         outbox.discard();
     }
 
-    @SuppressWarnings("ReferenceEquality") // the very same message, recorded once for each role of the node
+    @SuppressWarnings("ReferenceEquality") // detects one message object that was recorded for several roles
     private void post(NodeId to, Message message) {
         if (!to.equals(self)) {
             outbox.post(to, message);
         } else if (message != lastLocal) {
-            // One message for several roles of the node is recorded once for each; it is delivered to all of them at once.
+            // A message for several roles of this node is recorded once for each role. It is queued only once, because delivery gives
+            // it to all of those roles.
             lastLocal = message;
             if (local.size() < settings.bounds().localMessagesMax()) {
                 local.addLast(message);
@@ -476,7 +488,7 @@ public final class Node {
         lastLocal = null;
     }
 
-    /** Gives a message to the roles that it is for; returns whether there is any. */
+    /** Gives a message to the roles that it is for, and returns whether the node has any such role. */
     boolean deliver(Sender from, Message message, long nowNanos) {
         boolean delivered = false;
         for (Role role : roles) {

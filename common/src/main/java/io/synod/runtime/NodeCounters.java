@@ -5,8 +5,8 @@ import io.synod.protocol.codec.RejectReason;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * The counters of a node. Written by the loop's thread, readable from any. They only rise, except {@link #waitingMessages} and {@link
- * #waitingBytes}, which are levels, published at the end of each round.
+ * The counters of a node. The loop's thread writes them, and any thread may read them. They only rise, except for the gauges
+ * {@link #waitingMessages} and {@link #waitingBytes}, which are published at the end of each round.
  */
 public final class NodeCounters {
 
@@ -59,12 +59,12 @@ public final class NodeCounters {
         return get(WAITING_DROPPED);
     }
 
-    /** Messages of which some fragments came, and which were dropped for lack of room or time. */
+    /** Incomplete messages that were dropped because they timed out or their room was needed. */
     public long reassembliesDropped() {
         return get(REASSEMBLIES_DROPPED);
     }
 
-    /** Messages for clients that are not known, or not any more. */
+    /** Messages that were dropped because they were for a client that is not known, or no longer known. */
     public long unknownDestination() {
         return get(UNKNOWN_DESTINATION);
     }
@@ -99,7 +99,7 @@ public final class NodeCounters {
         return get(COMMITS);
     }
 
-    /** Datagrams that were acted on and sealed with another key than this node uses. */
+    /** Datagrams that were acted on, but were sealed with a different key from the one that this node seals with. */
     public long underOtherKey() {
         return get(OTHER_KEY);
     }
@@ -162,7 +162,7 @@ public final class NodeCounters {
         add(index(reason), 1);
     }
 
-    /** Returns what counts for the links. */
+    /** Returns the adapter through which the links update these counters. */
     LinkPool.Counters ofLinks() {
         return new LinkPool.Counters() {
             @Override

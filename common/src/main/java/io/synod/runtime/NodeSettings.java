@@ -13,20 +13,20 @@ import io.synod.role.SettingRange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The identity of a node and the bounds of what it keeps.
+ * The identity of a node and the limits of its tables and queues.
  *
- * @param type what the node is
+ * @param type the type of the node
  * @param id its configured id, from 0; 0 for a client
  * @param incarnation drawn at random at process start, never 0
- * @param clusterId names the cluster: datagrams of another one are dropped
+ * @param clusterId identifies the cluster; datagrams of other clusters are dropped
  * @param layout the configured nodes of the cluster
  * @param datagramBytesMax the largest datagram it sends; it accepts larger ones
  * @param directBuffers whether datagrams are built outside the heap, which saves the socket a copy
  * @param bounds the sizes of its tables and queues
  * @param keys the keys that seal and open datagrams; null for plain text
  * @param levels the protocol levels that it speaks
- * @param quorums the acceptors' quorums that its roles count
- * @param continuation what the cluster's log takes over from former ones, whose acceptors are not heard; null for nothing
+ * @param quorums the sizes of the acceptors' quorums, as this node's roles count them
+ * @param continuation what the cluster's log takes over from former logs, whose acceptors are ignored; null if it takes over nothing
  */
 public record NodeSettings(
         NodeType type,
@@ -43,16 +43,18 @@ public record NodeSettings(
         @Nullable Continuation continuation) {
 
     /**
-     * The bounds of what a node keeps (rule L2).
+     * The limits of a node's tables and queues (rule L2).
      *
-     * @param clientsMax how many clients are known at a time; beyond, the longest silent is forgotten
-     * @param reassembliesMax how many messages are reassembled from fragments at a time; beyond, {@link
-     *     io.synod.protocol.codec.Reassembler} decides which one is dropped
-     * @param reassemblyBytesMax the same in bytes
-     * @param localMessagesMax how many messages between roles of the node wait to be delivered; beyond, they are dropped
-     * @param waitingMessagesMax how many messages wait for a commit; beyond, the oldest are dropped
-     * @param waitingBytesMax the same in bytes
-     * @param openDatagramsMax how many destinations have a datagram under construction; beyond, the oldest is sent early
+     * @param clientsMax how many clients are known at a time; above the limit, the client that has been silent for longest is
+     *     forgotten
+     * @param reassembliesMax how many messages are reassembled from fragments at a time; above the limit,
+     *     {@link io.synod.protocol.codec.Reassembler} decides which one is dropped
+     * @param reassemblyBytesMax how many bytes the messages that are being reassembled may take
+     * @param localMessagesMax how many messages between the node's roles may wait for delivery; further messages are dropped
+     * @param waitingMessagesMax how many messages may wait for a commit; above the limit, the oldest are dropped
+     * @param waitingBytesMax how many bytes of messages may wait for a commit
+     * @param openDatagramsMax how many destinations may have a datagram under construction; above the limit, the oldest datagram is
+     *     sent early
      */
     public record Bounds(
             int clientsMax,
@@ -130,13 +132,13 @@ public record NodeSettings(
                 newLevels, quorums, continuation);
     }
 
-    /** Returns settings of a node whose roles count quorums of other sizes than majorities. */
+    /** Returns settings with other quorums than the default majorities. */
     public NodeSettings withQuorums(Quorums newQuorums) {
         return new NodeSettings(type, id, incarnation, clusterId, layout, datagramBytesMax, directBuffers, bounds, keys,
                 levels, newQuorums, continuation);
     }
 
-    /** Returns settings of a node of a log that takes over something from former ones; null for nothing. */
+    /** Returns settings with what the node's log takes over from former logs; null if it takes over nothing. */
     public NodeSettings withContinuation(@Nullable Continuation former) {
         return new NodeSettings(type, id, incarnation, clusterId, layout, datagramBytesMax, directBuffers, bounds, keys,
                 levels, quorums, former);

@@ -22,13 +22,13 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts messages into datagrams, as many as fit into each, and large ones into fragments. Where links are used, messages
- * with values go through these, and leave at the end of the round after all others. Buffers are reused: there are at most as
- * many as destinations that may have a datagram under construction at a time. Not thread-safe.
+ * Packs messages into datagrams, as many as fit into each, and cuts large messages into fragments. If links are in use, messages with
+ * values go through the links, and are sent at the end of the round after all other messages. Buffers are reused, so there are no more
+ * buffers than destinations that may have a datagram under construction at one time. Not thread-safe.
  */
 final class Outbox {
 
-    /** In how many rounds the first datagram to a peer repeats the response to its newest challenge. */
+    /** For how many rounds the response to a peer's newest challenge is repeated, in the round's first datagram to that peer. */
     private static final int RESPONSES = 16;
 
     private final NodeSettings settings;
@@ -66,7 +66,7 @@ final class Outbox {
                 settings.clusterId(), settings.type(), settings.id(), settings.incarnation());
     }
 
-    /** Says what time it is: links note when they were given a message, and when a datagram left. */
+    /** Sets the current time. Links need it to record when they were given a message and when a datagram was sent. */
     void useTime(long nanos) {
         nowNanos = nanos;
     }
@@ -78,7 +78,7 @@ final class Outbox {
         memberships = newMemberships;
     }
 
-    /** Sends a peer the memberships, which also asks it for newer ones, every 5 ms at most. */
+    /** Sends the memberships to a peer, at most every 5 ms. The message also asks the peer for any newer memberships. */
     void tellMemberships(Peer peer) {
         if (settings.type() != NodeType.CLIENT && peer.membershipsTold.take(nowNanos)) {
             post(peer, new MembershipUpdate(memberships));
@@ -90,12 +90,12 @@ final class Outbox {
         return hasNews;
     }
 
-    /** When a round must end for links, or for datagrams that wait for more votes; {@link Long#MAX_VALUE} for never. */
+    /** Returns when the next round is due, for links or for datagrams that wait for more votes; {@link Long#MAX_VALUE} for never. */
     long nextDeadlineNanos() {
         return Math.min(deadlineNanos, linksDueNanos);
     }
 
-    /** Adds a message to the datagram for a node. One for a client that is not known is dropped and counted. */
+    /** Adds a message to the datagram for a node. A message for an unknown client is dropped and counted. */
     void post(NodeId to, Message message) {
         Peer peer = peers.find(to);
         if (peer == null) {
@@ -105,8 +105,8 @@ final class Outbox {
         }
     }
 
-    /** Adds a message to the datagram for a peer; the same message again, recorded for another role there, is left out. */
-    @SuppressWarnings("ReferenceEquality") // the very same message
+    /** Adds a message to the datagram for a peer. A message that was recorded for several roles of that peer is added only once. */
+    @SuppressWarnings("ReferenceEquality") // detects one message object that was recorded for several roles
     void post(Peer peer, Message message) {
         if (peer.last == message) {
             return;
@@ -130,8 +130,8 @@ final class Outbox {
     }
 
     /**
-     * Responds to a peer's challenge, now and in the first datagram to it in each of the next rounds: if the only response were
-     * lost, the peer would drop everything until it sends another challenge.
+     * Responds to a peer's challenge now, and again in the first datagram to that peer in each of the next rounds. If a single
+     * response were sent and lost, the peer would drop all datagrams of this node until it sent another challenge.
      */
     void respond(Peer peer, Challenge challenge) {
         ChallengeResponse response = new ChallengeResponse(challenge.token());
@@ -145,7 +145,10 @@ final class Outbox {
         }
     }
 
-    /** A client says that it could speak a higher level, so that an operator can see which clients an upgrade would cut off. */
+    /**
+     * In a client, announces that the client could speak a higher protocol level, so that an operator can see which clients an upgrade
+     * would cut off.
+     */
     private void tellLevel(DatagramWriter writer) {
         if (settings.type() == NodeType.CLIENT && memberships.newest().level() < settings.levels().highest()) {
             ChallengeResponse level = ChallengeResponse.ofLevel(settings.levels().highest());
@@ -175,7 +178,7 @@ final class Outbox {
         pool.addLast(writer);
     }
 
-    /** Sends what the link to a peer lets go now, and an acknowledgement that is due. */
+    /** Sends the fragments that the link to a peer may send now, and an acknowledgement if one is due. */
     private void serveLink(Peer peer) {
         Link link = links.of(peer);
         link.transmit((fragment, message) -> postFragment(peer, fragment, message), nowNanos);
@@ -244,7 +247,7 @@ final class Outbox {
         DatagramWriter writer = take();
         peer.open = writer;
         if (peer.node.type() == NodeType.CLIENT && deadlineNanos != Long.MAX_VALUE) {
-            // Before the bundles that are there already: a client waits for its datagram.
+            // Send this datagram before the vote bundles that are already waiting, because a client waits for its datagram.
             open.addFirst(peer);
         } else {
             open.addLast(peer);
@@ -270,7 +273,7 @@ final class Outbox {
         }
     }
 
-    /** An acknowledgement that is owed goes with whatever leaves for the peer. */
+    /** Adds any pending acknowledgement to the datagram that is about to be sent to the peer. */
     private void acknowledge(Peer peer, DatagramWriter writer) {
         Acknowledgement owed = links.areUsed() && peer.linkIsActive
                 ? links.of(peer).takeAcknowledgement(network.receiveBufferBytes())
@@ -302,7 +305,7 @@ final class Outbox {
         DatagramWriter writer = pool.pollLast();
         if (writer == null) {
             int bytes = settings.datagramBytesMax();
-            // Sealing needs an array. A node that started without keys never gets any.
+            // Sealing needs a heap buffer. A node that started without keys never gets keys later, so its buffers may be direct.
             boolean direct = settings.directBuffers() && settings.keys() == null;
             writer = new DatagramWriter(header, direct ? ByteBuffer.allocateDirect(bytes) : ByteBuffer.allocate(bytes));
         }

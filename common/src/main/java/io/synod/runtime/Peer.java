@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** What a node keeps about another one: the incarnation that is admitted, and the datagram under construction for it. */
+/** The state that a node keeps about another node, such as the admitted incarnation and the datagram under construction for it. */
 final class Peer {
 
     private static final int CHALLENGES_MAX = 64;
@@ -30,41 +30,44 @@ final class Peer {
 
     private Sender sender;
 
-    /** Its id as it is part of the seal of what it is sent. */
+    /** The peer's identity, in the form in which the seal of each datagram to the peer covers it. */
     final byte[] receiverBytes;
 
     /**
-     * The ciphers that open what its current incarnation seals, the newest first: two for each key of the ring, since datagrams of the
-     * previous epoch may arrive late. Belongs to {@link Seals}.
+     * The ciphers that open the datagrams of the peer's current incarnation, the newest first. There are two for each key of the ring,
+     * because datagrams of the previous epoch may arrive late. Belongs to {@link Seals}.
      */
     final @Nullable DatagramCipher[] openers = new @Nullable DatagramCipher[2 * KeyRing.KEYS_MAX];
 
-    /** The key that it sealed with when it was last acted on; 0 for none. Read by other threads too. */
+    /** The id of the key that sealed the peer's last datagram that was acted on; 0 for none. Other threads read it too. */
     private final AtomicInteger keyId = new AtomicInteger();
 
-    /** When a datagram of it was last acted on, {@link Long#MIN_VALUE} for never; read by other threads too. */
+    /** When a datagram from the peer was last acted on; {@link Long#MIN_VALUE} for never. Other threads read it too. */
     private final AtomicLong receivedNanos = new AtomicLong(Long.MIN_VALUE);
 
-    /** Whether the admitted incarnation is an acceptor of a log that another has continued. Belongs to {@link EndedLogs}. */
+    /** Whether the admitted incarnation is an acceptor of a log that has ended. Belongs to {@link EndedLogs}. */
     boolean endedLog;
 
-    /** Where a client or a stranger is answered; null for a configured node. */
+    /** The address at which a client or a stranger is answered; null for a configured node. */
     @Nullable
     SocketAddress address;
 
-    /** Limits the challenges to incarnations that claim its id and are not admitted. Belongs to {@link PeerGuard}. */
+    /** Limits the rate of challenges to incarnations that claim this peer's id and are not admitted. Belongs to {@link PeerGuard}. */
     final TokenBucket challenges = new TokenBucket(CHALLENGES_MAX, CHALLENGE_NANOS);
 
-    /** The cipher last derived from each key of the ring that did not open the datagram. Belongs to {@link Seals}. */
+    /** For each key of the ring, the last derived cipher that failed to open its datagram. Belongs to {@link Seals}. */
     final @Nullable DatagramCipher[] unproven = new @Nullable DatagramCipher[KeyRing.KEYS_MAX];
 
-    /** Limits how often a key is derived for datagrams in its name that no cipher in use opens. Belongs to {@link Seals}. */
+    /**
+     * Limits how often a key is derived for a datagram that claims to come from this peer and matches none of the kept ciphers.
+     * Belongs to {@link Seals}.
+     */
     final TokenBucket derivations = new TokenBucket(CHALLENGES_MAX, CHALLENGE_NANOS);
 
-    /** Limits how often it is sent the memberships. Belongs to {@link Outbox}. */
+    /** Limits how often the memberships are sent to the peer. Belongs to {@link Outbox}. */
     final TokenBucket membershipsTold = new TokenBucket(1, MEMBERSHIPS_NANOS);
 
-    /** The response to its newest challenge, and in how many more rounds that is repeated. Belong to {@link Outbox}. */
+    /** The response to the peer's newest challenge, and for how many more rounds it is repeated. Both belong to {@link Outbox}. */
     @Nullable
     ChallengeResponse response;
 
@@ -74,23 +77,23 @@ final class Peer {
     @Nullable
     DatagramWriter open;
 
-    /** Whether that datagram waits for more. Belongs to {@link Outbox}. */
+    /** Decides whether the datagram under construction waits for more votes. Belongs to {@link Outbox}. */
     final VoteBundle votes;
 
     /** The message last put into a datagram in this round. Belongs to {@link Outbox}. */
     @Nullable
     Message last;
 
-    /** The link to it, once one was needed, and whether that has something to do. Belong to {@link PeerLinks}. */
+    /** The link to the peer, created on first use, and whether the link has work to do. Both belong to {@link PeerLinks}. */
     @Nullable
     Link link;
 
     boolean linkIsActive;
 
-    /** The highest protocol level that it is known to speak. */
+    /** The highest protocol level that the peer is known to speak. */
     int highestLevel;
 
-    /** Neighbours in the order of silence. Belong to {@link ClientTable}. */
+    /** The neighbours in the list that orders clients by when they were last heard. Both belong to {@link ClientTable}. */
     @Nullable
     Peer older;
 
@@ -109,12 +112,14 @@ final class Peer {
         keyId.lazySet(newKeyId);
     }
 
-    /** The id of the key that it sealed with when it was last acted on; 0 for none. May be called by any thread. */
+    /** Returns the id of the key that sealed the peer's last datagram that was acted on; 0 for none. May be called by any thread. */
     int keyId() {
         return keyId.get();
     }
 
-    /** How long ago a datagram of it was last acted on; {@link Long#MAX_VALUE} for never. May be called by any thread. */
+    /**
+     * Returns how long ago a datagram from the peer was last acted on; {@link Long#MAX_VALUE} for never. May be called by any thread.
+     */
     long silentNanos(long nowNanos) {
         long received = receivedNanos.get();
         return received == Long.MIN_VALUE ? Long.MAX_VALUE : nowNanos - received;
@@ -129,7 +134,7 @@ final class Peer {
         return sender;
     }
 
-    /** Replaces the admitted incarnation, if any, by a new one, whose datagrams up to {@code sequence} are too old. */
+    /** Admits a new incarnation in place of the present one, if any. Its datagrams up to {@code sequence} count as already seen. */
     void enter(long newIncarnation, long sequence) {
         if (incarnation != 0) {
             retired.add(incarnation);

@@ -21,32 +21,34 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whose datagrams are acted on (rule S11). Configured nodes are known by type and id, clients by their incarnation.
- * An incarnation is admitted once it has returned a token of this node, its response to a <em>challenge</em>, which only a running
- * process can do. So a late datagram of an earlier incarnation is neither acted on nor replaces the current one, and what was recorded
- * before this node started is refused by its sequence, which is below that of the response. An incarnation that was replaced is never
- * admitted again. Everything that is kept is bounded.
+ * Decides whose datagrams are acted on (rule S11). Configured nodes are known by type and id, and clients by their incarnation. All
+ * state of the guard is bounded in size.
  *
- * <p>A <em>stranger</em> is a node that is neither configured nor a member, and has missed a change of members. It is
- * admitted at its source address as a client is, only to be told the memberships.
+ * <p>An incarnation is admitted once it has answered a <em>challenge</em> by returning this node's token, which only a running process
+ * can do. So a late datagram of an earlier incarnation is not acted on, and does not displace the current incarnation. A datagram that
+ * was recorded before this node started is refused too, because its sequence number is below that of the response. An incarnation that
+ * was replaced is never admitted again.
+ *
+ * <p>A <em>stranger</em> is a node that is neither configured nor a member, and has missed a change of members. Like a client, it is
+ * admitted at its source address, but only so that it can be told the memberships.
  */
 final class PeerGuard {
 
     /** How long an incarnation of a configured node has to respond before it gets another challenge. */
     private static final long CHALLENGE_INTERVAL_NANOS = 5_000_000;
 
-    /** The same for a client, of which there may be many. */
+    /** How long a client has to respond before it gets another challenge. The interval is longer because there may be many clients. */
     private static final long CLIENT_CHALLENGE_INTERVAL_NANOS = 50_000_000;
 
-    /** Any challenge; all have the same length. */
+    /** A sample challenge that is used only for its length, which is the same for all challenges. */
     private static final Challenge CHALLENGE = new Challenge(0);
 
-    /** How many challenges may be sent to unknown clients at once, and after how long one more. */
+    /** The burst size and the refill interval of the rate limit on challenges to unknown clients. */
     private static final int CLIENT_CHALLENGES_MAX = 256;
 
     private static final long CLIENT_CHALLENGE_NANOS = 500_000;
 
-    /** A client that runs registers again every second, by default. */
+    /** A client counts as running if it was heard within this time. By default a running client registers again every second. */
     private static final long LATELY_NANOS = 3_000_000_000L;
 
     private final NodeSettings settings;
@@ -74,7 +76,10 @@ final class PeerGuard {
         nodes.forEach(this::know);
     }
 
-    /** Knows all members. Those that are members no more stay known: one that was away finds out from whom it knows. */
+    /**
+     * Adds all members to the known nodes. Removed members stay known, so that a node that was down during its removal can learn of it
+     * from the nodes that it knows.
+     */
     void use(Memberships memberships) {
         membershipNumber = memberships.number();
         memberships.newest().nodes().forEach(this::know);
@@ -83,7 +88,7 @@ final class PeerGuard {
         }
     }
 
-    /** Knows a configured node from now on. */
+    /** Adds a node to the configured nodes, unless it is known already. */
     void know(NodeId node) {
         if (find(node) != null) {
             return;
@@ -98,7 +103,7 @@ final class PeerGuard {
         configured = all;
     }
 
-    /** Gives each known node but this one to an action. */
+    /** Applies an action to each known node except this node. */
     void forEachConfigured(Consumer<Peer> action) {
         for (@Nullable Peer[] peers : configured.values()) {
             for (Peer known : peers) {
@@ -134,10 +139,10 @@ final class PeerGuard {
     }
 
     /**
-     * Finds the sender that the header of a datagram names: {@link #peer} from then on. Changes nothing else, since the header may
-     * be forged.
+     * Looks up the sender that a datagram's header names, which {@link #peer} returns afterwards. Nothing else changes, because the
+     * header may be forged.
      *
-     * @return null if there may be such a sender, or the reason why not
+     * @return null if such a sender may exist, otherwise the reason for rejecting the datagram
      */
     @Nullable
     RejectReason identify(DatagramReader header) {
@@ -198,7 +203,8 @@ final class PeerGuard {
     }
 
     /**
-     * Checks the incarnation of the sender last identified, and the sequence of its datagram, whose checksum or seal is right.
+     * Checks the incarnation of the sender last identified, and the sequence number of its datagram. The datagram's checksum or seal
+     * must have been verified already.
      *
      * @return null if the datagram is to be acted on; {@link RejectReason#NOT_ADMITTED} if its sender may be sent a challenge; or the
      *     reason why it is dropped
@@ -215,7 +221,7 @@ final class PeerGuard {
                     : RejectReason.NOT_ADMITTED;
         }
         if (knownByAddress && !source.equals(sender.address)) {
-            // At another address it gets a new challenge, unless someone else replays its datagrams from there.
+            // A sender at a new address is challenged again. But a datagram that was seen before is a replay from that address.
             return sender.window.isNew(header.sequence()) ? RejectReason.NOT_ADMITTED : RejectReason.REPLAYED;
         }
         if (!sender.window.accept(header.sequence())) {
@@ -247,7 +253,7 @@ final class PeerGuard {
     /**
      * Admits the sender of the datagram last judged, if it returns the right token.
      *
-     * @return null if it is admitted, and its datagram is to be acted on; or the reason why not
+     * @return null if the sender is admitted and its datagram is to be acted on, otherwise the reason for rejecting the datagram
      */
     @Nullable
     RejectReason admit(DatagramReader header, SocketAddress source, long token, long nowNanos) {
@@ -265,7 +271,7 @@ final class PeerGuard {
         if (admitted.incarnation() != incarnation) {
             admitted.enter(incarnation, header.sequence());
         } else if (!admitted.window.accept(header.sequence())) {
-            // A client at a new address keeps its window of seen sequences.
+            // A client at a new address keeps its window of seen sequence numbers.
             return RejectReason.REPLAYED;
         }
         admitted.address = address;
@@ -274,8 +280,9 @@ final class PeerGuard {
     }
 
     /**
-     * Returns whether the sender of the datagram last judged, which is not admitted, may be sent a challenge now, and counts it as sent.
-     * A client or a stranger gets none that is longer than what it sent, since it is answered at an address that may be forged.
+     * Returns whether a challenge may be sent now to the sender of the datagram last judged, which is not admitted. If so, the
+     * challenge is counted as sent. A client or a stranger gets no challenge that is longer than its own datagram, because the
+     * challenge goes to a source address that may be forged.
      */
     boolean mayChallenge(DatagramReader header, long nowNanos) {
         Peer named = peer;
@@ -295,7 +302,7 @@ final class PeerGuard {
         return true;
     }
 
-    /** The incarnation of the sender's id that is admitted now; 0 for a client, whose id is its incarnation. */
+    /** Returns the incarnation that is now admitted under the sender's id. It is 0 for a client, whose id is its incarnation. */
     private long admittedOf(DatagramReader header) {
         return header.senderType() == NodeType.CLIENT || peer == null ? 0 : peer.incarnation();
     }

@@ -11,7 +11,7 @@ import io.synod.role.Links;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
-/** The links of a node: makes one for each peer that needs it, and knows which have something to do. Not thread-safe. */
+/** The links of a node. It creates a link for each peer that needs one, and tracks which links have work to do. Not thread-safe. */
 final class PeerLinks implements Links {
 
     private final PeerGuard peers;
@@ -28,7 +28,10 @@ final class PeerLinks implements Links {
                 settings.bounds().reassemblyBytesMax(), counters.ofLinks());
     }
 
-    /** Follows the level of other memberships. Most messages do not name their log, so none is carried into another. */
+    /**
+     * Turns links on or off according to the level of the new memberships. If the node changes to another log, all queued messages are
+     * dropped, because most messages do not name their log.
+     */
     void use(Memberships before, Memberships now) {
         used = now.newest().level() >= Levels.LINKS;
         if (!used || before.logId().isKnown() && !before.logId().equals(now.logId())) {
@@ -51,7 +54,7 @@ final class PeerLinks implements Links {
         return link;
     }
 
-    /** Has the link to a peer served at the end of each round, until it has nothing to do. */
+    /** Marks the link to a peer as active. An active link is served at the end of each round until it has nothing to do. */
     void activate(Peer peer) {
         if (!peer.linkIsActive) {
             peer.linkIsActive = true;
@@ -64,14 +67,14 @@ final class PeerLinks implements Links {
         }
     }
 
-    /** Gives each peer whose link has something to do to an action. */
+    /** Applies an action to each peer whose link has work to do. */
     void forEachActive(Consumer<Peer> action) {
         if (used) {
             active.forEach(action);
         }
     }
 
-    /** Ends a round; returns when a link needs the next, or {@link Long#MAX_VALUE}. */
+    /** Ends a round. Returns the earliest time at which a link needs another round, or {@link Long#MAX_VALUE}. */
     long endRound(long nowNanos) {
         pool.expire(nowNanos);
         long deadlineNanos = Long.MAX_VALUE;

@@ -15,7 +15,7 @@ public final class PeriodicTask implements AutoCloseable {
     }
 
     /**
-     * Starts the thread, unless it runs or this object is closed.
+     * Starts the thread, unless it is already running or this object is closed.
      *
      * @param first how long it waits before the first run
      * @param between how long it waits after each run

@@ -3,8 +3,8 @@ package io.synod.runtime;
 import java.util.Arrays;
 
 /**
- * Which sequences of a sender's incarnation were seen, for the newest {@link #WIDTH}. An older one cannot be distinguished from a
- * replay and counts as one.
+ * Remembers which of the newest {@link #WIDTH} sequence numbers of a sender's incarnation were seen. A datagram with an older number
+ * cannot be distinguished from a replay, so it counts as a replay.
  */
 final class ReplayWindow {
 
@@ -14,7 +14,7 @@ final class ReplayWindow {
     private long highest;
     private long floor;
 
-    /** Starts again: every sequence up to {@code sequence} counts as seen. */
+    /** Resets the window so that every sequence number up to {@code sequence} counts as seen. */
     void beginAfter(long sequence) {
         Arrays.fill(seen, 0);
         highest = sequence;
@@ -39,7 +39,10 @@ final class ReplayWindow {
         return sequence > highest || sequence > floor && highest - sequence < WIDTH && !isSet(sequence);
     }
 
-    /** Clears the marks of the sequences between, which still belong to earlier sequences. */
+    /**
+     * Clears the bits of the sequence numbers above {@code after} and up to {@code upTo}. The window is a ring, so those bits still
+     * describe older numbers.
+     */
     private void forget(long after, long upTo) {
         if (upTo - after >= WIDTH) {
             Arrays.fill(seen, 0);

@@ -2,10 +2,10 @@ package io.synod.runtime;
 
 import java.util.Arrays;
 
-/** The newest earlier incarnations of a peer, so that none of them is admitted again (rule S11). */
+/** The most recently replaced incarnations of a peer. They are remembered so that none of them is admitted again (rule S11). */
 final class RetiredIncarnations {
 
-    /** More than a peer restarts while this process runs; beyond, the oldest is forgotten. */
+    /** The capacity, which is more than a peer is expected to restart while this process runs. Above it, the oldest is forgotten. */
     static final int MAX = 4_096;
 
     private long[] retired = new long[4];

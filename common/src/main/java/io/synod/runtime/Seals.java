@@ -46,7 +46,7 @@ final class Seals {
                         sequence);
     }
 
-    /** The id of the key that it seals with; 0 for plain text. */
+    /** The id of the key that this node seals with; 0 for plain text. */
     int sendingKeyId() {
         return ring == null ? 0 : ring.sending().id();
     }
@@ -56,7 +56,7 @@ final class Seals {
         return ring;
     }
 
-    /** Returns the cipher for the datagram of a sequence to a node of a type; null for plain text. */
+    /** Returns the cipher that seals the datagram with the given sequence number for a type of receiver; null for plain text. */
     @Nullable
     DatagramCipher cipherTo(NodeType receiver, long sequence) {
         boolean client = receiver == NodeType.CLIENT;
@@ -76,7 +76,7 @@ final class Seals {
      * Opens a sealed datagram.
      *
      * @param sender the peer that its header names, in any incarnation; null for a client that is not known
-     * @return null if it is open now, or the reason why not
+     * @return null if the datagram was opened, otherwise the reason for rejecting it
      */
     @Nullable
     RejectReason open(DatagramReader datagram, @Nullable Peer sender, long nowNanos) {
@@ -89,7 +89,10 @@ final class Seals {
                 : openUnknown(datagram, key, nowNanos);
     }
 
-    /** Keeps only ciphers that opened a datagram, so that forged datagrams in a peer's name change nothing. */
+    /**
+     * Opens a datagram of an admitted incarnation. A cipher joins the peer's working ciphers only after it has opened a datagram, so
+     * forged datagrams in the peer's name cannot displace them.
+     */
     private @Nullable RejectReason openKnown(DatagramReader datagram, SealKey key, Peer sender, long nowNanos) {
         @Nullable DatagramCipher[] openers = sender.openers;
         for (DatagramCipher kept : openers) {
@@ -112,7 +115,7 @@ final class Seals {
             sender.unproven[slot] = cipher;
             return RejectReason.SEAL;
         }
-        // The oldest is dropped: it belongs to a former key, or to an epoch that is over.
+        // The oldest cipher is dropped, because it belongs to a former key or a past epoch.
         System.arraycopy(openers, 0, openers, 1, openers.length - 1);
         openers[0] = cipher;
         return null;

@@ -1,14 +1,17 @@
 package io.synod.runtime;
 
 /**
- * Work that has a thread of its own, and that a loop may do between two rounds instead of waking that thread ({@link EventLoop#runOrWake}). Both
- * methods may be called by any thread, also when there is nothing to do, and throw nothing.
+ * Work that has its own thread, but that a loop may run between two rounds to avoid waking that thread ({@link EventLoop#runOrWake}).
+ * Both methods may be called by any thread, even when there is no work, and must not throw.
  */
 public interface SideTask {
 
-    /** Does on this thread what there is to do, or has its own thread do it. It may take long, and must not touch the node. */
+    /**
+     * Does the pending work on the calling thread, or leaves it to the task's own thread. It may take long, and must not access the
+     * node.
+     */
     void runHere();
 
-    /** Has its own thread do what there is to do, without waiting. */
+    /** Wakes the task's own thread to do the pending work, and returns without waiting. */
     void wake();
 }

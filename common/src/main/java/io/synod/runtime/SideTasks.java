@@ -5,17 +5,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The side tasks of a loop, and whether it runs them itself: only while they are quick, and one at a time. Thread-safe. */
+/**
+ * Queues the side tasks of a loop, and decides whether the loop runs them itself. The loop runs only one task at a time, and only
+ * while the tasks are quick. Thread-safe.
+ */
 final class SideTasks {
 
     private static final long QUICK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(2);
-    /** After a slow one the loop runs none for so many times as long. */
+    /** After a slow task, the loop runs no task for this many times that task's duration. */
     private static final int PAUSE_FACTOR = 10;
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
     private final ConcurrentLinkedQueue<SideTask> waiting = new ConcurrentLinkedQueue<>();
     private final LongSupplier nanoClock;
-    /** A loop has two threads, of which one must be free to drive. */
+    /** Whether a task is running. Only one may run, because one of the loop's two threads must stay free to drive the node. */
     private volatile boolean running;
     private volatile long pauseEndNanos;
 
@@ -28,7 +31,10 @@ final class SideTasks {
         waiting.add(task);
     }
 
-    /** Returns the task that the thread which drives is to {@link #run} now; null if there is none, or all were left to their threads. */
+    /**
+     * Returns the task that the driving thread is to {@link #run} now. Returns null if no task waits, or if the waiting tasks were
+     * handed to their own threads.
+     */
     @Nullable
     SideTask take() {
         if (waiting.isEmpty()) {
@@ -53,7 +59,7 @@ final class SideTasks {
         running = false;
     }
 
-    /** Leaves all that wait to their own threads. */
+    /** Hands all waiting tasks to their own threads. */
     void wakeAll() {
         for (SideTask task = waiting.poll(); task != null; task = waiting.poll()) {
             task.wake();

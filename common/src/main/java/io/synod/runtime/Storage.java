@@ -3,16 +3,16 @@ package io.synod.runtime;
 import io.synod.role.Write;
 import java.util.List;
 
-/** Where a node's writes become durable: one group commit at a time. */
+/** Makes a node's writes durable, one group commit at a time. */
 public interface Storage {
 
     /**
-     * Makes {@code writes} durable, in order, and then reports {@link Node#committed} with this number, or {@link
-     * Node#commitFailed}; on the loop's thread, from within this call or later. Called on the loop's thread, and not again
-     * before the report.
+     * Makes {@code writes} durable, in order. The result is reported to {@link Node#committed} or {@link Node#commitFailed} with this
+     * number, on the loop's thread, either during this call or later. This method is called on the loop's thread, and is not called
+     * again before that report.
      *
      * @param number rises by one with each commit, from 1
-     * @param writes one or more; the list may be read, by any one thread, until the report and not after it
+     * @param writes one or more writes. Any single thread may read the list until the report, but not afterwards
      */
     void commit(long number, List<Write> writes);
 
@@ -22,8 +22,8 @@ public interface Storage {
     }
 
     /**
-     * Carries out a commit that was left, and reports it before it returns. Called by the thread that drove the loop, once the datagrams of
-     * the round have left; another drives it if this takes long.
+     * Performs the commit that waits for this call, and reports the result before it returns. The thread that drives the loop calls it
+     * after the datagrams of the round are sent. If the commit takes long, another thread takes over the loop.
      */
     default void commitHere() {}
 }

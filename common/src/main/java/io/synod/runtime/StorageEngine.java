@@ -9,7 +9,7 @@ public interface StorageEngine extends Storage {
     /** Returns a description of the store. May be called by any thread, also before it is open and after it failed. */
     StorageState state();
 
-    /** Returns what {@link #state} says is left on the disk, in bytes, without measuring the store's files. */
+    /** Returns the free disk space in bytes, as {@link #state} reports it, but without measuring the store's files. */
     default long freeBytes() {
         return state().freeBytes();
     }

@@ -13,6 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record StorageState(String engine, @Nullable Path directory, long usedBytes, long freeBytes) {
 
-    /** A store in memory: the role itself has everything. */
+    /** The state of a store in memory, where the role itself holds all data. */
     public static final StorageState MEMORY = new StorageState("memory", null, 0, Long.MAX_VALUE);
 }

@@ -3,8 +3,8 @@ package io.synod.runtime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node cannot, or must not, start with a store. The message is one line for people: which directory, what is wrong, and what can
- * be done.
+ * Thrown when a node cannot or must not start on its store. The message is one line for the operator that names the directory, the
+ * problem and the remedy.
  */
 public final class StoreUnusableException extends RuntimeException {
 

@@ -3,12 +3,15 @@ package io.synod.runtime;
 /** Waits for threads that were told to end, so that an application which has closed a node is left with none of them. */
 public final class Threads {
 
-    /** A thread that is stuck in the system or in the application's code must not hold up a stop for longer. */
+    /** The longest wait for a thread, so that a thread that is stuck in a system call or in application code cannot block a stop. */
     private static final long END_MILLIS_MAX = 1_000;
 
     private Threads() {}
 
-    /** Runs a stop as if the thread were not interrupted: a stop that skipped its waits would leave stores open. */
+    /**
+     * Runs a stop action with the thread's interrupt flag cleared, and restores the flag afterwards. An interrupted stop would skip
+     * its waits and leave stores open.
+     */
     public static void despiteInterrupt(Runnable stop) {
         boolean interrupted = Thread.interrupted();
         try {

@@ -1,6 +1,6 @@
 package io.synod.runtime;
 
-/** A token bucket: limits how often something may be done. Not thread-safe. */
+/** A token bucket, which limits the rate of an action. Not thread-safe. */
 final class TokenBucket {
 
     private final int max;
@@ -9,8 +9,10 @@ final class TokenBucket {
     private long refilledNanos = Long.MIN_VALUE;
 
     /**
-     * @param max how many times at once
-     * @param nanosEach after how long it may be done one more time
+     * Creates a full bucket.
+     *
+     * @param max the most tokens that the bucket holds, which is the largest burst
+     * @param nanosEach the time after which one token is added
      */
     TokenBucket(int max, long nanosEach) {
         this.max = max;
@@ -18,7 +20,7 @@ final class TokenBucket {
         this.left = max;
     }
 
-    /** Returns whether it may be done now, and counts it as done. */
+    /** Takes a token if there is one, and returns whether there was. */
     boolean take(long nowNanos) {
         if (left == max) {
             refilledNanos = nowNanos;

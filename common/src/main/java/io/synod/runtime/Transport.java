@@ -3,8 +3,8 @@ package io.synod.runtime;
 import java.io.IOException;
 
 /**
- * How datagrams get in and out of an {@link EventLoop}. All methods but {@link #open} and {@link #wakeup} are called by
- * the loop's thread. Faults of the network are counted, not thrown: what is thrown ends the loop.
+ * Carries datagrams into and out of an {@link EventLoop}. All methods except {@link #open} and {@link #wakeup} are called by the
+ * loop's thread. Network errors are counted instead of thrown, because an exception ends the loop.
  */
 public interface Transport extends DatagramSink, AutoCloseable {
 
@@ -12,7 +12,7 @@ public interface Transport extends DatagramSink, AutoCloseable {
     void open() throws IOException;
 
     /**
-     * Hands on the datagrams that have arrived, a bounded number of datagrams, without waiting.
+     * Passes a bounded number of the datagrams that have arrived to the handler, without waiting.
      *
      * @return how many datagrams were handed on; 0 when there was none
      */

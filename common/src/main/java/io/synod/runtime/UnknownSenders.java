@@ -8,15 +8,16 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ciphers of incarnations that sealed a datagram and are not admitted yet, so that answering a challenge does not derive a key
- * again; and a limit on how many keys are derived for senders of which nothing ever opened. Deriving a key takes microseconds,
- * which a sender without a key of the cluster must not take from the loop without limit.
+ * Caches the ciphers of incarnations that have sent a valid sealed datagram but are not admitted yet, so that their response to a
+ * challenge needs no second key derivation. It also limits how many keys are derived for senders that have never sent a valid
+ * datagram. A derivation takes microseconds, and a sender without a key of the cluster must not be able to take unlimited time from
+ * the loop.
  */
 final class UnknownSenders {
 
     private static final int SLOTS = 256;
 
-    /** How many keys may be derived at once, and after how long one more: a hundredth of a core's time. */
+    /** The burst size and the refill interval of the rate limit on key derivations. The rate costs a hundredth of one core's time. */
     private static final int TRIES_MAX = 256;
 
     private static final long TRY_NANOS = 500_000;

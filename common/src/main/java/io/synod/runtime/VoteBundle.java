@@ -5,18 +5,26 @@ import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.Message;
 
 /**
- * Decides whether the datagram for a proposer or a learner waits for the votes of the next instances, while these follow each other
- * closely. No client waits for it, and each datagram wakes a process. Reads no clock. Not thread-safe.
+ * Decides whether a datagram for a proposer or a learner is held back to collect the votes of the next instances too. That happens
+ * only while instances follow each other closely. It pays because each datagram wakes a process, and no client waits for these
+ * datagrams. Reads no clock. Not thread-safe.
  */
 final class VoteBundle {
 
-    /** Bundles end at multiples of this, and so alike at all acceptors. By default a leader has as many small batches undecided. */
+    /**
+     * A bundle ends at an instance that is a multiple of this number, so all acceptors end their bundles at the same instances. By
+     * default a leader keeps this many small batches undecided.
+     */
     private static final int INSTANCES = 4;
-    /** Votes that are further apart are not bundled. Just below a millisecond, to which a loop rounds its waits up. */
+    /**
+     * Votes that are further apart than this are not bundled. It is just below a millisecond, because a loop rounds its waits up to
+     * whole milliseconds.
+     */
     static final long GAP_NANOS = 999_000;
     /**
-     * Each close round earns one, and a gap costs this much. So who submits a value only when a learner has delivered the last one waits for a
-     * bundle once in as many instances.
+     * The credit that a gap between votes costs, and that is needed for bundling. Each round whose vote follows closely earns one
+     * credit. So an application that submits each value only after a learner has delivered the previous one is delayed by a bundle
+     * only once in this many instances.
      */
     private static final int GAP_COST = 64;
     private static final int CREDIT_MAX = 8 * GAP_COST;
@@ -32,7 +40,7 @@ final class VoteBundle {
         possible = receiver == NodeType.PROPOSER || receiver == NodeType.LEARNER;
     }
 
-    /** A message was put into the datagram. */
+    /** Notes that a message was put into the datagram. */
     void added(Message message) {
         if (possible && message instanceof Accepted vote) {
             isDue |= vote.instance() != instance + 1 || vote.instance() % INSTANCES == 0;
@@ -43,12 +51,12 @@ final class VoteBundle {
         }
     }
 
-    /** Something else than a message was put into the datagram, and must not wait. */
+    /** Notes that the datagram holds something that must not wait, such as a frame of a link. */
     void hurry() {
         isDue = true;
     }
 
-    /** Returns whether the datagram waits beyond this round, until {@link #deadlineNanos} at most. */
+    /** Returns whether the datagram is held back after this round, at most until {@link #deadlineNanos}. */
     boolean endRound(long nowNanos) {
         boolean isClose = nowNanos - deadlineNanos() < 0;
         if (hasNewVote) {
