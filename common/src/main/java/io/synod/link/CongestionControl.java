@@ -4,51 +4,57 @@ import io.synod.protocol.codec.LinkFragment;
 import io.synod.role.LinkState;
 
 /**
- * How many bytes a link may have on their way, and how fast they leave. It follows RFC 9002, section 7 (slow start, one
- * reduction a round trip, pacing, no growth while the window is not used), and also looks at the queue on the way to
- * the peer. Without a queue the window grows fast, and a rare loss is taken for noise of the path. With a queue it grows
- * and shrinks as NewReno's does. Frequent loss always shrinks it. Not thread-safe.
+ * Decides how many bytes a link may have in flight, and how fast it sends them. It follows RFC 9002, section 7: slow start, at most
+ * one reduction per round trip, pacing, and no growth while the window is not used. It also takes the queueing delay towards the peer
+ * into account. Without a queue the window grows fast, and a rare loss is treated as noise on the path. With a queue the window grows
+ * and shrinks as in NewReno. Frequent loss always shrinks the window. Not thread-safe.
  */
 final class CongestionControl {
 
     private static final int WINDOW_BYTES_MIN = 16 << 10;
 
-    /** A delay on the way to the peer counts as a queue from this length on; less is the jitter of busy hosts. */
+    /** The shortest delay towards the peer that counts as a queue. Shorter delays are the jitter of busy hosts. */
     private static final long QUEUE_NANOS = 8_000_000;
 
-    /** From this length on a queue ends fast growth in any case: heartbeats and votes wait in it too. */
+    /** A queue longer than this always ends fast growth, because heartbeats and votes wait in that queue too. */
     private static final long LONG_QUEUE_NANOS = 25_000_000;
 
-    /** For so long after a reduction the path is taken to be nearly full. */
+    /** For this long after a reduction of the window, the path is assumed to be nearly full. */
     private static final long FULL_NANOS = 10_000_000_000L;
 
     /** A reduction leaves at least this share of the window, as CUBIC's does (RFC 9438). */
     private static final double KEPT_MIN = 0.7;
 
-    /** Above this share of lost fragments a buffer overflows that is too small to show as a queue. */
+    /** A share of lost fragments above this means that a buffer overflows which is too small to cause a measurable queue. */
     private static final double LOSS_SHARE_MAX = 0.04;
 
-    /** About so many fragments count for that share. */
+    /** The share of lost fragments is a moving average over about this many fragments. */
     private static final int LOSS_FRAGMENTS = 128;
 
-    /** Without a queue the window grows by this part of itself in a round trip. */
+    /** Without a queue, the window grows by this fraction in each round trip. */
     private static final double GROWTH = 0.125;
 
-    /** The same at first. Doubling would overflow a router's queue before the sender hears of it. */
+    /**
+     * During slow start, the window grows by this fraction in each round trip. Doubling would overflow a router's queue before the
+     * sender could notice.
+     */
     private static final double SLOW_START_GROWTH = 0.5;
 
-    /** On a shorter path timers are too coarse for pacing, and the window alone bounds a burst. */
+    /** The shortest round trip at which a link paces. Below it, timers are too coarse, and only the window bounds a burst. */
     private static final long PACED_NANOS_MIN = 1_000_000;
 
-    /** A burst has the bytes of this time, since a loop may wake so much later. */
+    /** A burst may hold the bytes that the pacing rate allows in this time, because a loop may wake up this late. */
     private static final long BURST_NANOS = 2_000_000;
 
     private static final int BURST_FRAGMENTS_MIN = 10;
 
-    /** Each hop passes a batch on only when all of it has come, so a batch should take no longer than this on the link. */
+    /** The longest time that a batch should take to send, because each hop passes a batch on only when all of it has arrived. */
     private static final long BATCH_NANOS = 3_000_000;
 
-    /** What a path is taken to hold beside the receiver's buffer, for each nanosecond of its round trip: 8 Gbit/s. */
+    /**
+     * The bytes that a path is assumed to hold for each nanosecond of its round trip, in addition to the receiver's buffer. This
+     * corresponds to 8 Gbit/s.
+     */
     private static final long PATH_BYTES_PER_NANO = 1;
 
     private final RoundTrip roundTrip;
@@ -62,12 +68,16 @@ final class CongestionControl {
     private long queueUntilNanos = Long.MIN_VALUE;
     private long reducedNanos = Long.MIN_VALUE;
 
-    /** How many bytes the pace lets go now; below 0 after a fragment that was larger. */
+    /** How many bytes pacing allows to be sent now. It is negative after a fragment that was larger than the credit. */
     private double credit;
 
     private long creditedNanos = Long.MIN_VALUE;
 
-    /** @param chunkBytes the length of a full fragment */
+    /**
+     * Creates the congestion control of one link.
+     *
+     * @param chunkBytes the length of a full fragment
+     */
     CongestionControl(RoundTrip roundTrip, int chunkBytes) {
         this.roundTrip = roundTrip;
         this.chunkBytes = chunkBytes;
@@ -85,12 +95,12 @@ final class CongestionControl {
         return Math.max(WINDOW_BYTES_MIN, (int) (window * share));
     }
 
-    /** Returns about how long so many bytes take to leave. */
+    /** Estimates how long it takes to send the given number of bytes. */
     long nanosFor(long bytes) {
         return (long) (bytes / window * roundTrip.smoothedNanos());
     }
 
-    /** Returns whether the pace lets a fragment go now. */
+    /** Returns whether pacing allows a fragment to be sent now. */
     boolean isPaceOpen(long nowNanos) {
         if (roundTrip.minNanos() < PACED_NANOS_MIN) {
             credit = Double.MAX_VALUE;
@@ -106,12 +116,15 @@ final class CongestionControl {
         return credit > 0;
     }
 
-    /** When the pace lets more go, after {@link #isPaceOpen} has said no. */
+    /** Returns when pacing allows the next fragment, after {@link #isPaceOpen} has returned false. */
     long paceOpensNanos() {
         return creditedNanos + Math.max(PACED_NANOS_MIN / 2, (long) (-credit / rate()));
     }
 
-    /** In bytes a nanosecond: a little more than the window a round trip, so that the window can be used and grow. */
+    /**
+     * Returns the pacing rate in bytes per nanosecond. It is a little more than one window per round trip, so that the window can be
+     * filled and can grow.
+     */
     private double rate() {
         return (1 + (slowStart ? 2 * GROWTH : GROWTH)) * window / roundTrip.smoothedNanos();
     }
@@ -120,7 +133,7 @@ final class CongestionControl {
         credit -= bytes;
     }
 
-    /** Fragments wait for the window or the pace. */
+    /** Notes that fragments are held back by the window or by pacing. */
     void onLimited(long bytesInFlight, long nowNanos) {
         if (2 * bytesInFlight >= window) {
             usedUntilNanos = nowNanos + 2 * roundTrip.recentNanos() + QUEUE_NANOS;
@@ -128,9 +141,9 @@ final class CongestionControl {
     }
 
     /**
-     * Fragments have arrived.
+     * Adjusts the window after fragments were acknowledged.
      *
-     * @param receiverBufferBytes how much can wait at the receiver
+     * @param receiverBufferBytes the size of the receiver's buffer for datagrams
      */
     void onAcknowledged(int fragments, long bytes, int receiverBufferBytes, long nowNanos) {
         bufferBytes = receiverBufferBytes;
@@ -139,7 +152,7 @@ final class CongestionControl {
         }
         long queueNanos = roundTrip.queueNanos();
         slowStart &= queueNanos <= Math.max(QUEUE_NANOS, roundTrip.minNanos() / 8);
-        // A busy host delays datagrams too, so a short queue counts only while a loss has shown that the path is full.
+        // A busy host delays datagrams too, so a short queue counts only if a recent loss has shown that the path is full.
         if (queueNanos > (nowNanos - FULL_NANOS <= reducedNanos ? QUEUE_NANOS : LONG_QUEUE_NANOS)) {
             queueUntilNanos = nowNanos + 3 * roundTrip.smoothedNanos();
         }
@@ -152,10 +165,10 @@ final class CongestionControl {
                 Math.min(window, (double) Math.min(held, (long) LinkFragment.SPAN_MAX * chunkBytes)));
     }
 
-    /** A fragment that was sent at a time is lost. */
+    /** Adjusts the window after the loss of a fragment that was sent at {@code sentNanos}. */
     void onLost(long sentNanos, long nowNanos) {
         lossShare += (1 - lossShare) / LOSS_FRAGMENTS;
-        // This share of the window is what the path holds without the queue.
+        // The share of the window that the path holds when there is no queue.
         double unqueued = 1 - (double) (roundTrip.queueNanos() - QUEUE_NANOS) / Math.max(1, roundTrip.recentNanos());
         double kept = lossShare > LOSS_SHARE_MAX ? KEPT_MIN : Math.max(KEPT_MIN, unqueued);
         if (kept < 1 && sentNanos > reducedNanos) {
@@ -165,7 +178,7 @@ final class CongestionControl {
         }
     }
 
-    /** Nothing has arrived for so long that nothing is known of the path any more (RFC 9002, 7.6). */
+    /** Starts over, because nothing was acknowledged for so long that the state of the path is unknown (RFC 9002, 7.6). */
     void restart() {
         window = bytesMin;
         slowStart = true;

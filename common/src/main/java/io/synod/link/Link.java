@@ -12,28 +12,33 @@ import io.synod.role.LinkState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Both directions between a node and one peer, from protocol level 3 on. A link carries the messages that have values, and
- * measures the round trip. It hands a message to the peer at most once, and in the order in which it was given.
- * {@code docs/protocol.md}, "Links", specifies it. Times are nanoseconds of the node's clock. Not thread-safe.
+ * The connection between a node and one peer, in both directions, from protocol level 3 on. A link carries the messages that have
+ * values, and measures the round trip. It hands each message to the peer at most once, and in the order in which the messages were
+ * queued. The section "Links" of {@code docs/protocol.md} specifies it. Times are in nanoseconds of the node's clock. Not thread-safe.
  */
 public final class Link implements LinkState {
 
     /** Puts fragments into datagrams for the peer. */
     @FunctionalInterface
     public interface Output {
-        /** Called for each sending of a fragment, in order. */
+        /** Called for each transmission of a fragment, in order. */
         void fragment(LinkFragment fragment, EncodedMessage message);
     }
 
-    /** A sender that is silent for longer than its longest wait between probes has stopped. */
+    /**
+     * A sender that has been silent for this long is assumed to have stopped, because this exceeds its longest wait between probes.
+     */
     private static final long RECEIVING_NANOS = 250_000_000;
 
-    /** On a shorter path fragments come in bursts, and a rest would be much of the time that a message takes. */
+    /**
+     * The shortest round trip at which the loop rests. On a shorter path fragments arrive in bursts, and a rest would be a large part
+     * of a message's transfer time.
+     */
     private static final long REST_ROUND_TRIP_NANOS_MIN = 1_000_000;
 
     private static final long REST_NANOS = 500_000;
 
-    /** So many fragments take about one rest at 100 Mbit/s. */
+    /** The loop rests only if at least this many fragments are missing. At 100 Mbit/s they take about as long as one rest. */
     private static final int REST_FRAGMENTS_MIN = 5;
 
     private final LinkPool pool;
@@ -42,7 +47,11 @@ public final class Link implements LinkState {
     private final LinkSender sender;
     private LinkReceiver receiver;
 
-    /** @param toClient whether the peer is a client, of which there may be many that share their bounds */
+    /**
+     * Creates a link.
+     *
+     * @param toClient whether the peer is a client. There may be many clients, so their links share their memory limits
+     */
     public Link(LinkPool pool, boolean toClient) {
         this.pool = pool;
         this.toClient = toClient;
@@ -51,7 +60,8 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Queues a message if it is one that links carry. It is dropped if the same is still on its way, or too much waits.
+     * Queues a message if it is of a kind that links carry. The message is dropped if an identical one is still in flight, or if too
+     * much is queued.
      *
      * @return false for any other message, which the caller sends at once
      */
@@ -63,36 +73,39 @@ public final class Link implements LinkState {
         return key != null;
     }
 
-    /** Sends the fragments that are due and may leave now. */
+    /** Sends the fragments that are due, as far as congestion control allows. */
     public void transmit(Output out, long nowNanos) {
         sender.transmit(out, nowNanos);
     }
 
-    /** Adds this node's time and an echo of the peer's to a datagram that is about to leave. */
+    /** Adds this node's timestamp and an echo of the peer's timestamp to a datagram that is about to be sent. */
     public void stamp(DatagramWriter datagram, long nowNanos) {
         roundTrip.stamp(datagram, nowNanos);
     }
 
     /**
-     * Returns the acknowledgement that the peer is owed, which is to be written at once; null if none is owed.
+     * Returns the pending acknowledgement for the peer, or null if there is none. The caller must write it at once.
      *
-     * @param bufferBytes how many bytes of datagrams can wait for this node
+     * @param bufferBytes the size of this node's receive buffer, in bytes
      */
     public @Nullable Acknowledgement takeAcknowledgement(int bufferBytes) {
         return receiver.takeAcknowledgement(bufferBytes);
     }
 
-    /** When an acknowledgement must leave, also in a datagram of its own; {@link Long#MAX_VALUE} if none is owed. */
+    /**
+     * Returns when the pending acknowledgement must be sent, in its own datagram if necessary; {@link Long#MAX_VALUE} if none is
+     * pending.
+     */
     public long acknowledgeNanos() {
         return receiver.acknowledgeNanos();
     }
 
-    /** When {@link #transmit} is due again if nothing comes or is offered; {@link Long#MAX_VALUE} for never. */
+    /** Returns when {@link #transmit} is next due if nothing arrives or is offered before then; {@link Long#MAX_VALUE} for never. */
     public long transmitNanos() {
         return sender.deadlineNanos();
     }
 
-    /** Takes the times and the acknowledgement of a datagram from the peer. */
+    /** Processes the timestamps and the acknowledgement in a datagram from the peer. */
     public void onFeedback(LinkFrames frames, long nowNanos) {
         if (frames.hasTimes()) {
             roundTrip.onTimes(frames.stampMicros(), frames.echoMicros(), nowNanos);
@@ -104,17 +117,17 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Takes one of the fragments of a datagram from the peer. {@link #poll} has the messages that it completes.
+     * Takes one fragment of a datagram from the peer. {@link #poll} then returns any messages that the fragment completes.
      *
-     * @return null if it is taken, now or before; otherwise why not
+     * @return null if the fragment was accepted, now or earlier; otherwise the reason for rejecting it
      */
     public @Nullable RejectReason onFragment(LinkFrames frames, int position, long nowNanos) {
         return receiver.take(frames, position, nowNanos);
     }
 
     /**
-     * Returns how long the node may leave the peer's next fragments waiting, because they complete no message. A slow line
-     * brings fragments one by one, and to be woken for each costs more than all else that a node does with it.
+     * Returns how long the node may leave the peer's next fragments waiting, because they cannot complete a message yet. A slow
+     * network delivers fragments one by one, and waking up for each fragment costs more than processing it.
      */
     public long restNanos() {
         return receiver.fragmentsAwaited() >= REST_FRAGMENTS_MIN
@@ -126,12 +139,12 @@ public final class Link implements LinkState {
         return receiver.poll();
     }
 
-    /** The peer has challenged this node, so it has dropped the fragments that are on their way: they are sent again. */
+    /** Marks the fragments in flight for retransmission. The peer has challenged this node, so it has dropped them. */
     public void onChallenged() {
         sender.onDropped();
     }
 
-    /** The peer has restarted. What was meant for its former incarnation, or came from that one, is dropped. */
+    /** Resets the link after the peer has restarted. All messages to and from its former incarnation are dropped. */
     public void onRestart() {
         roundTrip.onRestart();
         sender.clear();
@@ -154,7 +167,7 @@ public final class Link implements LinkState {
         return sender.control().batchBytes();
     }
 
-    /** How many bytes may be on their way to the peer. */
+    /** How many bytes may be in flight to the peer. */
     int windowBytes() {
         return sender.control().windowBytes();
     }

@@ -13,23 +13,26 @@ public final class LinkPool {
     /** Is told what the links do. */
     public interface Counters {
 
-        /** A fragment of so many bytes leaves, for the first time or again. */
+        /** A fragment of the given length was sent, for the first time or again. */
         void fragmentSent(int bytes, boolean repeat);
 
         /** Messages were not sent, or not completely, because too much waited or the peer was silent or restarted. */
         void messagesGivenUp(int messages);
 
-        /** Messages of which fragments had come were dropped. */
+        /** Messages were dropped after some of their fragments had arrived. */
         void reassembliesDropped(int messages);
     }
 
-    /** How many bytes may wait in all links to clients together. A batch counts for each, though they share its memory. */
+    /**
+     * How many bytes may wait in all links to clients together. A batch counts once for each link, although the links share its
+     * memory.
+     */
     private static final long CLIENT_QUEUES_BYTES_MAX = 128L << 20;
 
-    /** After so long without a fragment a sender has given up, and its incomplete messages are dropped. */
+    /** After this long without a fragment, a sender is assumed to have given up, and its incomplete messages are dropped. */
     private static final long UNTOUCHED_NANOS_MAX = 10_000_000_000L;
 
-    /** The same where another sender needs the room. */
+    /** The shorter timeout for incomplete messages that applies when another sender needs their room. */
     private static final long CROWDED_NANOS_MAX = 1_000_000_000L;
 
     final int chunkBytes;
@@ -41,14 +44,15 @@ public final class LinkPool {
     private long heldClientBytes;
     private long queuedClientBytes;
 
-    /** Lies above every number that a link of this node has used. */
+    /** A fragment number above every number that a link of this node has used. */
     private long freeNumber;
 
     /**
      * Makes a pool.
      *
-     * @param incarnation that of the node: its numbers differ from those of former ones, which peers may still acknowledge
-     * @param heldBytesMax how many bytes incomplete messages may take, and those that wait for an incomplete one
+     * @param incarnation the node's incarnation. Fragment numbers start at a hash of it, so that they differ from the numbers of
+     *     former incarnations, which peers may still acknowledge
+     * @param heldBytesMax the room in bytes for incomplete messages, and for complete messages that wait behind an incomplete one
      */
     public LinkPool(long incarnation, int datagramBytesMax, long heldBytesMax, Counters counters) {
         this.chunkBytes = LinkFrames.chunkBytes(datagramBytesMax);
@@ -57,7 +61,10 @@ public final class LinkPool {
         this.freeNumber = (Mixing.mix(incarnation) >>> 3) + 1;
     }
 
-    /** Returns where a new link begins, so that a peer which remembers a former link takes it for that one's continuation. */
+    /**
+     * Returns the first fragment number of a new link. It lies above all used numbers, so a peer that remembers a former link treats
+     * the new link as its continuation.
+     */
     long firstNumber() {
         return freeNumber;
     }
@@ -77,8 +84,8 @@ public final class LinkPool {
     }
 
     /**
-     * Sets room aside for a message. Clients have half of the room. Messages that wait for an earlier one get a quarter of
-     * what their kind of sender has, so that there is always room for those that they wait for.
+     * Reserves room for a message. Clients may use half of the room. Messages that wait for an earlier message may use only a quarter
+     * of the room for their kind of sender, so that the earlier messages always fit.
      *
      * @param isNext whether no earlier message of its link is missing
      * @return whether there was room
@@ -110,7 +117,7 @@ public final class LinkPool {
         }
     }
 
-    /** Drops the incomplete messages of senders that have been silent for long. */
+    /** Drops the incomplete messages of senders that have been silent for a long time. */
     public void expire(long nowNanos) {
         expire(UNTOUCHED_NANOS_MAX, nowNanos);
     }

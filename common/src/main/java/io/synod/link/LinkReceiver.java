@@ -11,16 +11,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiving end of a link: joins fragments to messages, hands these out once and in order, and says what has arrived.
- * It keeps nothing that the sender could not make up for: a new receiver begins at the oldest fragment that the sender
- * still has, and passes over a message whose beginning it missed. Not thread-safe.
+ * The receiving end of a link. It reassembles fragments into messages, hands each message out once and in order, and acknowledges the
+ * fragments. It keeps no state whose loss the sender could not repair. A new receiver begins at the oldest fragment that the sender
+ * still has, and skips a message whose beginning it missed. Not thread-safe.
  */
 final class LinkReceiver {
 
     /** How long an acknowledgement waits for a datagram that goes to the peer anyway. */
     static final long ACKNOWLEDGE_NANOS_MAX = 20_000_000;
 
-    /** What a held message costs beside its bytes. */
+    /** The bytes that are counted for a held message in addition to its length. */
     private static final int OVERHEAD_BYTES = 128;
 
     /** A message that is incomplete, or waits for an earlier one. */
@@ -45,13 +45,15 @@ final class LinkReceiver {
     private final TreeMap<Long, Held> held = new TreeMap<>();
     private final ArrayDeque<Bytes> ready = new ArrayDeque<>();
 
-    /** The message of the last fragment, which is mostly that of the next too. */
+    /** The message of the last fragment. It is cached because the next fragment usually belongs to it too. */
     private @Nullable Held current;
 
-    /** The lowest number that is missing; 0 before the first fragment. */
+    /** The lowest fragment number that is missing; 0 before the first fragment. */
     private long next;
 
-    /** Which numbers have arrived, counted from {@link #next}. A new object takes its place when that moves. */
+    /**
+     * One bit for each fragment number from {@link #next} on, set if it has arrived. The object is replaced when that number moves.
+     */
     private BitSet later = new BitSet(0);
 
     private int newestSending;
@@ -68,7 +70,7 @@ final class LinkReceiver {
     /**
      * Takes one of the fragments of a datagram.
      *
-     * @return null if it is taken, now or before; otherwise why not, and the sender repeats it
+     * @return null if the fragment was accepted, now or earlier; otherwise the reason for rejecting it, and the sender repeats it
      */
     @Nullable
     RejectReason take(LinkFrames frames, int position, long nowNanos) {
@@ -122,7 +124,8 @@ final class LinkReceiver {
         Held message = current != null && current.first == fragment.first() ? current : held.get(fragment.first());
         if (message == null) {
             if (fragment.first() < next) {
-                // Its beginning is gone for good. The rest is acknowledged, so that later messages can follow.
+                // The beginning of this message will never arrive. Its other fragments are acknowledged, so that later messages can
+                // follow.
                 return null;
             }
             if (!pool.hold(this, fragment.messageBytes() + (long) OVERHEAD_BYTES, fragment.first() == next, nowNanos)) {
@@ -140,7 +143,7 @@ final class LinkReceiver {
         return null;
     }
 
-    /** Waits for nothing below a number any more, and hands out the messages that lie before the next gap. */
+    /** Stops waiting for fragments below {@code number}, and hands out the complete messages before the next gap. */
     private void moveTo(long number) {
         int step = (int) Math.min(number - next, LinkFragment.SPAN_MAX);
         next = number;
@@ -180,12 +183,12 @@ final class LinkReceiver {
         return ready.poll();
     }
 
-    /** When an acknowledgement must leave; {@link Long#MAX_VALUE} if none is owed. */
+    /** Returns when the pending acknowledgement must be sent; {@link Long#MAX_VALUE} if none is pending. */
     long acknowledgeNanos() {
         return owesAcknowledgement ? acknowledgeNanos : Long.MAX_VALUE;
     }
 
-    /** Returns the acknowledgement that is owed, to be written at once; null if none is. */
+    /** Returns the pending acknowledgement, or null if there is none. The caller must write it at once. */
     @Nullable
     Acknowledgement takeAcknowledgement(int bufferBytes) {
         if (!owesAcknowledgement) {

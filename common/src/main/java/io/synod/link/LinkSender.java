@@ -11,30 +11,32 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sending end of a link: sends fragments as {@link CongestionControl} allows, and repeats those that are lost. As in
- * RFC 9002, section 6, a fragment is lost when a later sending has arrived and a little more than a round trip has passed.
- * When nothing is answered, a single fragment is repeated as a probe. Not thread-safe.
+ * The sending end of a link. It sends fragments as {@link CongestionControl} allows, and retransmits lost fragments. As in RFC 9002,
+ * section 6, a fragment counts as lost when a later transmission has arrived and a little more than a round trip has passed. When
+ * nothing is acknowledged, a single fragment is retransmitted as a probe. Not thread-safe.
  */
 final class LinkSender {
 
     private static final long FIRST_PROBE_NANOS = 50_000_000;
 
-    /** The waits between probes double from the third probe on, up to this, unless a round trip is longer. */
+    /** The longest wait between probes, unless a round trip takes longer. The waits double from the third probe on. */
     private static final long PROBE_NANOS_MAX = 200_000_000;
 
     private static final int UNDOUBLED_PROBES = 2;
     private static final int DOUBLINGS_MAX = 10;
 
-    /** After so long without progress all that waits is given up: roles know what is still needed, and send that again. */
+    /**
+     * After this long without progress, all queued messages are dropped. The roles know which are still needed, and send those again.
+     */
     private static final long GIVE_UP_NANOS = 2_000_000_000L;
 
-    /** For so long after a loss each burst asks for an acknowledgement, so that the loss of its end shows soon. */
+    /** For this long after a loss, the last fragment of each burst asks for an acknowledgement, so that its loss is noticed soon. */
     private static final long LOSSY_NANOS = 5_000_000_000L;
 
     /** A peer that has acknowledged nothing for this long, and for a few round trips, may be gone. */
     private static final long STALLED_NANOS = 100_000_000;
 
-    /** A fragment that was sent, and whose number is not below the oldest. */
+    /** A fragment that was sent, and whose number is not below {@code oldest}. */
     private static final class Sent {
         final SendQueue.Queued of;
         final long number;
@@ -55,10 +57,13 @@ final class LinkSender {
     private final CongestionControl control;
     private final SendQueue queue;
 
-    /** The fragments from {@link #oldest} to before {@link #next}, by number. */
+    /** The fragments from {@link #oldest} (inclusive) to {@link #next} (exclusive), ordered by number. */
     private final ArrayDeque<Sent> open = new ArrayDeque<>(4);
 
-    /** Those on their way, by their last sending, and those to be repeated. Arrived ones leave when they come first. */
+    /**
+     * The fragments in flight, in the order of their last transmission, and the fragments to retransmit. An acknowledged fragment is
+     * removed only when it reaches the head of its queue.
+     */
     private final ArrayDeque<Sent> flight = new ArrayDeque<>(4);
 
     private final ArrayDeque<Sent> lost = new ArrayDeque<>(4);
@@ -72,7 +77,7 @@ final class LinkSender {
     private int probes;
     private long sentNanos;
 
-    /** When a fragment last arrived for the first time, or the link ceased to be idle. */
+    /** When a new fragment was last acknowledged, or when the link last stopped being idle. */
     private long progressNanos;
 
     private long lossyUntilNanos = Long.MIN_VALUE;
@@ -85,7 +90,7 @@ final class LinkSender {
         this.queue = new SendQueue(pool, forClient);
         this.oldest = queue.end();
         this.next = oldest;
-        // As the numbers do, the sendings continue above those of a former link to the same peer.
+        // Like the fragment numbers, the transmission numbers continue above those of a former link to the same peer.
         this.sendings = (int) oldest;
         this.arrivedSending = sendings;
     }
@@ -103,7 +108,7 @@ final class LinkSender {
 
     void onAcknowledgement(Acknowledgement answer, long nowNanos) {
         if (answer.next() < oldest || answer.next() > next) {
-            return; // It is late, or meant for a former incarnation.
+            return; // The acknowledgement is late, or is meant for a former incarnation.
         }
         long bytesBefore = bytesInFlight;
         int fragments = 0;
@@ -138,7 +143,7 @@ final class LinkSender {
         return fragments;
     }
 
-    /** Returns 1 if the fragment was not known to have arrived, and otherwise 0. */
+    /** Marks a fragment as arrived. Returns 1 if that was not known before, and otherwise 0. */
     private int arrive(Sent fragment) {
         int news = fragment.arrived ? 0 : 1;
         fragment.arrived = true;
@@ -151,7 +156,7 @@ final class LinkSender {
         fragment.inFlight = false;
     }
 
-    /** The peer has dropped what was sent, because it had not admitted this node yet. */
+    /** Marks all fragments in flight as lost. The peer has dropped them, because it had not admitted this node yet. */
     void onDropped() {
         for (Sent fragment = flight.poll(); fragment != null; fragment = flight.poll()) {
             land(fragment);
@@ -172,7 +177,7 @@ final class LinkSender {
         deadlineNanos = Long.MAX_VALUE;
     }
 
-    /** Sends what is due and may leave now. */
+    /** Sends the fragments that are due, as far as congestion control allows. */
     void transmit(Link.Output out, long nowNanos) {
         long giveUpNanos = progressNanos + GIVE_UP_NANOS + 8 * roundTrip.timeoutNanos();
         if (!queue.isEmpty() && nowNanos >= giveUpNanos) {
@@ -192,7 +197,10 @@ final class LinkSender {
                         Math.min(lossNanos, paceNanos));
     }
 
-    /** Returns when the next fragment counts as lost if it has not arrived by then; {@link Long#MAX_VALUE} for none. */
+    /**
+     * Queues lost fragments for retransmission. Returns when the next fragment will count as lost unless it is acknowledged first;
+     * {@link Long#MAX_VALUE} if there is no such fragment.
+     */
     private long detectLoss(long nowNanos) {
         for (Sent first = first(flight); first != null && arrivedSending - first.sending > 0; first = first(flight)) {
             long lossNanos = first.sentNanos + roundTrip.recentNanos() * 9 / 8;
@@ -206,7 +214,10 @@ final class LinkSender {
         return Long.MAX_VALUE;
     }
 
-    /** Returns when the pace lets more go, if that is what fragments wait for; otherwise {@link Long#MAX_VALUE}. */
+    /**
+     * Sends fragments while the window and pacing allow it. If pacing stopped the sending, returns when it allows the next fragment.
+     * Otherwise returns {@link Long#MAX_VALUE}.
+     */
     private long sendWithinWindow(Link.Output out, long nowNanos) {
         while (hasWaiting()) {
             boolean windowIsFull = bytesInFlight >= control.windowBytes();
@@ -230,7 +241,7 @@ final class LinkSender {
         return first(lost) != null || next < queue.end() && next - oldest < LinkFragment.SPAN_MAX;
     }
 
-    /** Returns the first of some fragments that has not arrived, and removes those before it. */
+    /** Removes acknowledged fragments from the head of a queue, and returns the first remaining fragment, or null. */
     private static @Nullable Sent first(ArrayDeque<Sent> fragments) {
         while (!fragments.isEmpty() && fragments.getFirst().arrived) {
             fragments.removeFirst();
@@ -257,7 +268,10 @@ final class LinkSender {
                 pool.chunkBytes, index), message);
     }
 
-    /** Each acknowledgement of its own wakes this node, so one is asked for only where the window or a loss depends on it. */
+    /**
+     * Returns whether a fragment asks for an immediate acknowledgement. Each separate acknowledgement wakes this node, so it is asked
+     * for only when the window or the detection of a loss depends on it.
+     */
     private boolean isUrgent(long nowNanos) {
         return bytesSinceUrgent >= control.windowBytes() / 4 || bytesInFlight >= control.windowBytes()
                 || next - oldest >= LinkFragment.SPAN_MAX / 2 || nowNanos <= lossyUntilNanos && !hasWaiting();
@@ -266,14 +280,14 @@ final class LinkSender {
     private long probeNanos(long nowNanos) {
         long waitNanos = roundTrip.isMeasured() ? roundTrip.timeoutNanos() : FIRST_PROBE_NANOS;
         if (probes == 0 && nowNanos > lossyUntilNanos) {
-            // The peer's timer may be late by as much again as a round trip varies.
+            // The peer may delay its acknowledgement, and its timer may be late by as much again as a round trip varies.
             waitNanos = 2 * waitNanos + LinkReceiver.ACKNOWLEDGE_NANOS_MAX;
         }
         long doubled = waitNanos << Math.clamp(probes - UNDOUBLED_PROBES + 1L, 0, DOUBLINGS_MAX);
         return Math.max(sentNanos, progressNanos) + Math.max(waitNanos, Math.min(doubled, PROBE_NANOS_MAX));
     }
 
-    /** When {@link #transmit} is due again, as its last call left it; {@link Long#MAX_VALUE} if nothing waits. */
+    /** Returns when {@link #transmit} is next due, as computed by its last call; {@link Long#MAX_VALUE} if nothing waits. */
     long deadlineNanos() {
         return deadlineNanos;
     }

@@ -12,20 +12,20 @@ import io.synod.protocol.message.Submit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which messages a link carries, and which of them are the same: a role's repeat of a message that is still on its
- * way is left out. Two messages that are wrongly taken for the same cost no more than a loss.
+ * Identifies a message that a link carries, so that the link can drop a role's repeat of a message that is still in flight. If two
+ * different messages get the same key, the effect is no worse than the loss of one message.
  *
  * @param type the type of the message
- * @param ballot its ballot, if it has one
- * @param place its instance, or the client that submitted it
- * @param detail what tells it from others of that place
+ * @param ballot the message's ballot, if it has one
+ * @param place the message's instance, or the client that submitted it
+ * @param detail distinguishes the message from others with the same place
  */
 record MessageKey(MessageType type, Ballot ballot, long place, long detail) {
 
-    /** The first entry of a submit names its session and numbers, or its nonce, within so many bytes. */
+    /** The first entry of a submit names its session and numbers, or its nonce, within this many bytes. */
     private static final int NAMING_BYTES = 32;
 
-    /** Returns the key of a message that a link carries; null for any other, which never waits behind values. */
+    /** Returns the key of a message that links carry. Returns null for any other message, which never waits behind values. */
     static @Nullable MessageKey of(Message message) {
         return switch (message) {
             case Accept it -> new MessageKey(MessageType.ACCEPT, it.ballot(), it.instance(), 0);
@@ -44,7 +44,7 @@ record MessageKey(MessageType type, Ballot ballot, long place, long detail) {
         return (long) entries.length() << Integer.SIZE | Integer.toUnsignedLong(crc);
     }
 
-    /** Differs from what a record has in that it is the same in every process, and quick before it is compiled. */
+    /** Replaces the generated hash code with one that is the same in every process, and is fast even before the JIT compiles it. */
     @Override
     public int hashCode() {
         return Long.hashCode(place ^ detail);

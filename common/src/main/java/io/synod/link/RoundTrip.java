@@ -5,31 +5,33 @@ import io.synod.protocol.codec.LinkFrames;
 import io.synod.role.RoundTripEstimator;
 
 /**
- * Measures the round trip to a peer from echoed times, so a sample never depends on which sending was answered. Each
- * datagram has a stamp of its sender's clock. The peer returns the newest stamp once, with the time added for which it
- * held the stamp.
+ * Measures the round trip to a peer from echoed timestamps, so a sample never depends on which transmission was answered. Each
+ * datagram carries a timestamp from its sender's clock. The peer echoes the newest timestamp once, and adds the time for which it held
+ * that timestamp.
  *
- * <p>The peer's own stamp less the echo is the delay on the way there, plus the unknown difference of the clocks. Its
- * rise shows the queue on that way alone (as in RFC 6817), so load in the other direction is not taken for congestion.
- * Not thread-safe.
+ * <p>The peer's own timestamp minus the echo is the one-way delay to the peer, plus the unknown offset between the two clocks. A rise
+ * of this value shows the queue in that direction alone (as in RFC 6817), so load in the other direction is not mistaken for
+ * congestion. Not thread-safe.
  */
 final class RoundTrip {
 
     private static final long NANOS_PER_MICRO = 1_000;
 
-    /** Over a longer time clocks may drift apart by more than a short round trip. */
+    /**
+     * A timestamp that was held for longer is not echoed, because the clocks may have drifted apart by more than a short round trip.
+     */
     private static final long HELD_NANOS_MAX = 250_000_000;
 
-    /** A longer sample comes from a node that was halted, and says nothing of the path. */
+    /** A longer sample is ignored, because it comes from a node that was paused and says nothing about the path. */
     private static final long SAMPLE_NANOS_MAX = 2_000_000_000L;
 
     /** The shortest round trip is remembered for one or two such periods, since paths change. */
     private static final long PERIOD_NANOS = 30_000_000_000L;
 
-    /** Timers of a loop are no finer than this. */
+    /** The resolution of a loop's timers. */
     private static final long GRANULARITY_NANOS = 1_000_000;
 
-    /** A sample makes up one part in so many of the smoothed queue. */
+    /** Each sample has a weight of one over this number in the smoothed queueing delay. */
     private static final int SMOOTHING = 4;
 
     private final RoundTripEstimator estimator = new RoundTripEstimator();
@@ -39,7 +41,7 @@ final class RoundTrip {
     private long periodStartNanos;
     private boolean hasBase;
 
-    /** The delay on the way to the peer without a queue, plus the difference of the clocks. */
+    /** The one-way delay to the peer without a queue, plus the offset between the two clocks. */
     private int baseMicros;
 
     private long queueNanos;
@@ -47,13 +49,13 @@ final class RoundTrip {
     private int heldStampMicros;
     private long heldSinceNanos;
 
-    /** Takes the times of a datagram from the peer. */
+    /** Processes the timestamp and the echo in a datagram from the peer. */
     void onTimes(int stampMicros, int echoMicros, long nowNanos) {
         holdsStamp = true;
         heldStampMicros = stampMicros;
         heldSinceNanos = nowNanos;
         long sampleNanos = (long) (micros(nowNanos) - echoMicros) * NANOS_PER_MICRO;
-        // Stamps are rounded, and the clocks of two nodes run differently, so a sample can be a little below zero.
+        // Timestamps are rounded and two clocks run at slightly different rates, so a sample can be a little below zero.
         if (echoMicros != LinkFrames.NO_ECHO && sampleNanos > -GRANULARITY_NANOS && sampleNanos <= SAMPLE_NANOS_MAX) {
             onSample(Math.max(sampleNanos, NANOS_PER_MICRO), nowNanos);
             onDelay(stampMicros - echoMicros);
@@ -63,14 +65,15 @@ final class RoundTrip {
     private void onDelay(int delayMicros) {
         long aboveBaseNanos = (delayMicros - baseMicros) * NANOS_PER_MICRO;
         long bothQueuesNanos = latestNanos - minNanos;
-        // One queue is no longer than both together. Where it seems to be, the clocks have drifted apart.
+        // The queue in one direction cannot exceed the queues in both directions together. If it seems to, the clocks have drifted
+        // apart.
         long forwardNanos = hasBase ? Math.clamp(aboveBaseNanos, 0, bothQueuesNanos) : 0;
         baseMicros = delayMicros - micros(forwardNanos);
         hasBase = true;
         queueNanos += (forwardNanos - queueNanos) / SMOOTHING;
     }
 
-    /** The peer has restarted, with another clock. */
+    /** Forgets the peer's clock, because the peer has restarted and now has a different one. */
     void onRestart() {
         hasBase = false;
         holdsStamp = false;
@@ -88,7 +91,7 @@ final class RoundTrip {
         periodMinNanos = Math.min(periodMinNanos, sampleNanos);
     }
 
-    /** Adds the times to a datagram for the peer, if there is room. */
+    /** Adds a timestamp and an echo to a datagram for the peer, if there is room. */
     void stamp(DatagramWriter datagram, long nowNanos) {
         long heldNanos = nowNanos - heldSinceNanos;
         int echoMicros = holdsStamp && heldNanos <= HELD_NANOS_MAX ? heldStampMicros + micros(heldNanos)
@@ -106,7 +109,7 @@ final class RoundTrip {
         return estimator.isMeasured();
     }
 
-    /** The smoothed round trip; 0 before the first sample, as are the following. */
+    /** The smoothed round trip. This method and the ones below return 0 before the first sample. */
     long smoothedNanos() {
         return estimator.srttNanos();
     }

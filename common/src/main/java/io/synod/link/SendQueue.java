@@ -9,30 +9,33 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The messages of a link from when they are given to it until all their fragments are acknowledged, in order and bounded
- * in bytes. It cuts them into numbered fragments as these are first sent. Not thread-safe.
+ * The queue of a link's messages, in order and bounded in bytes. A message stays in the queue until all its fragments are
+ * acknowledged. It is cut into numbered fragments as these are first sent. Not thread-safe.
  */
 final class SendQueue {
 
-    /** With so many bytes waiting a link takes no further message. */
+    /** A link takes no further message while this many bytes are queued. */
     private static final long BYTES_MAX = 32L << 20;
 
-    /** So much may wait for a client whatever waits for others, so that slow clients do not starve the rest. */
+    /**
+     * A link to a client may always queue this much, whatever is queued for other clients, so that slow clients do not starve the
+     * rest.
+     */
     private static final long CLIENT_BYTES_MIN = 128 << 10;
 
-    /** A peer lags if so many bytes wait for it, and some of them for so long. */
+    /** A peer lags if this many bytes are queued for it, and some of them have waited for {@code LAG_NANOS}. */
     private static final long LAG_BYTES = 4 << 20;
 
     private static final long LAG_NANOS = 1_000_000_000L;
 
-    /** What a message costs beside its bytes. */
+    /** The bytes that are counted for a message in addition to its length. */
     private static final int OVERHEAD_BYTES = 256;
 
     /**
      * A message in the queue.
      *
      * @param first the number of its first fragment
-     * @param end the number after that of its last
+     * @param end the number of its last fragment plus one
      * @param queuedNanos when it was given to the link
      */
     record Queued(MessageKey key, EncodedMessage message, long first, long end, long queuedNanos) {}
@@ -41,7 +44,7 @@ final class SendQueue {
     private final boolean forClient;
     private final ArrayDeque<Queued> all = new ArrayDeque<>(4);
 
-    /** Those of which a fragment was never sent. */
+    /** The messages that still have a fragment that was never sent. */
     private final ArrayDeque<Queued> unsent = new ArrayDeque<>(4);
 
     private final Set<MessageKey> keys = new LinkedHashSet<>();
@@ -54,7 +57,7 @@ final class SendQueue {
         this.end = pool.firstNumber();
     }
 
-    /** Adds a message, unless the same is in the queue or there is no room. */
+    /** Adds a message, unless an identical message is already queued or there is no room. */
     void add(MessageKey key, Message message, long nowNanos) {
         if (isFull(key, nowNanos)) {
             pool.counters.messagesGivenUp(1);
@@ -74,7 +77,7 @@ final class SendQueue {
         if (forClient && bytes >= CLIENT_BYTES_MIN && !pool.mayQueueForClient()) {
             return true;
         }
-        // An acceptor that is slower than a quorum must not have much to work off when its vote is needed.
+        // Accepts for a lagging acceptor are dropped, so that it has no long backlog to work through when a quorum needs its vote.
         return bytes >= BYTES_MAX
                 || key.type() == MessageType.ACCEPT && bytes >= LAG_BYTES && hasAnyOf(nowNanos - LAG_NANOS);
     }
@@ -83,7 +86,7 @@ final class SendQueue {
         return queued.message.length() + (long) OVERHEAD_BYTES;
     }
 
-    /** Returns the message of the lowest number that was never sent, which is sent now. */
+    /** Marks fragment {@code number} as sent, and returns its message. It must be the lowest number that was never sent. */
     Queued send(long number) {
         Queued first = unsent.getFirst();
         if (number + 1 == first.end) {
@@ -92,7 +95,7 @@ final class SendQueue {
         return first;
     }
 
-    /** Forgets the messages that lie wholly below a number. */
+    /** Removes the messages whose fragments all lie below {@code number}. */
     void removeBelow(long number) {
         while (!all.isEmpty() && all.getFirst().end <= number) {
             Queued done = all.removeFirst();
@@ -113,12 +116,12 @@ final class SendQueue {
         return all.isEmpty();
     }
 
-    /** The number that the next message begins with. */
+    /** The number that the first fragment of the next message will get. */
     long end() {
         return end;
     }
 
-    /** Returns whether a message is in the queue that was added at a time or before. */
+    /** Returns whether the queue holds a message that was added at or before the given time. */
     boolean hasAnyOf(long nanos) {
         return !all.isEmpty() && all.getFirst().queuedNanos <= nanos;
     }

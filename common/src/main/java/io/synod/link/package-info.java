@@ -1,5 +1,7 @@
-/** Links carry the messages that have values from protocol level 3 on: in order, paced, and repeated fragment by fragment.
- * Like roles they are deterministic and read no clock. */
+/**
+ * From protocol level 3 on, links carry the messages that have values. A link keeps messages in order, paces them, and retransmits
+ * single fragments. Like roles, links are deterministic and read no clock.
+ */
 @NullMarked
 package io.synod.link;
 
