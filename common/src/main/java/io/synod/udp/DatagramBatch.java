@@ -8,16 +8,16 @@ import java.nio.channels.DatagramChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Datagrams that are received or sent together, one after the other in one block of memory outside the heap. One thread fills,
- * hands on and clears it again and again, so the memory is allocated once. Not thread-safe: a batch that is handed on may be used
- * only during the call.
+ * Datagrams that are received or sent together, stored one after the other in one block of off-heap memory. One thread repeatedly
+ * fills, passes on and clears a batch, so the memory is allocated only once. Not thread-safe. A method that is passed a batch may use
+ * it only during that call.
  */
 public final class DatagramBatch {
 
-    /** One byte more than the largest payload, to distinguish a datagram that was cut from one that just fits. */
+    /** One byte more than the largest payload, to distinguish a truncated datagram from one that just fits. */
     static final int ROOM_BYTES = 65_508;
 
-    /** How many datagrams Linux hands over in one call at most: a batch has so many places beyond its bound. */
+    /** The most datagrams that Linux returns in one call. A batch has this many spare slots beyond its limit. */
     private static final int RECEIVED_TOGETHER_MAX = 128;
 
     private final int datagramsMax;
@@ -31,8 +31,10 @@ public final class DatagramBatch {
     private int handled;
 
     /**
+     * Creates an empty batch.
+     *
      * @param datagramsMax how many datagrams it holds at most, 1 or more
-     * @param bytesMax how many bytes, all datagrams together; at least one datagram of the largest size fits
+     * @param bytesMax how many bytes all its datagrams may have together; enough for at least one datagram of the largest size
      */
     public DatagramBatch(int datagramsMax, int bytesMax) {
         if (datagramsMax < 1 || bytesMax < ROOM_BYTES) {
@@ -70,7 +72,7 @@ public final class DatagramBatch {
         return address;
     }
 
-    /** Returns a datagram's payload: one view for all of them, valid until the next call. */
+    /** Returns a datagram's payload. The same buffer object serves all datagrams, so it is valid only until the next call. */
     public ByteBuffer payload(int index) {
         if (index >= size) {
             throw new IndexOutOfBoundsException("datagram " + index + " of " + size);
@@ -114,7 +116,7 @@ public final class DatagramBatch {
     /**
      * Receives one datagram into the batch, which must have room.
      *
-     * @return 0; 1 if it is longer than {@code bytesMax} and is not kept; -1 if none waits
+     * @return 0 if a datagram was received; 1 if it was longer than {@code bytesMax} and was dropped; -1 if no datagram was waiting
      */
     int receive(DatagramChannel channel, int bytesMax) throws IOException {
         int start = memory.position();
@@ -132,11 +134,11 @@ public final class DatagramBatch {
     }
 
     /**
-     * Takes datagrams of one source that the system has put behind those of the batch.
+     * Records datagrams from one source that the operating system has written into the memory after the batch's last datagram.
      *
-     * @param bytes their length together
-     * @param eachBytes the length of each but the last
-     * @return how many are not kept, because they are longer than {@code bytesMax}
+     * @param bytes their total length
+     * @param eachBytes the length of each datagram except the last
+     * @return how many datagrams were dropped because they are longer than {@code bytesMax}
      */
     int received(int bytes, int eachBytes, int bytesMax, SocketAddress source) {
         if (eachBytes > bytesMax) {
@@ -151,8 +153,8 @@ public final class DatagramBatch {
     }
 
     /**
-     * Returns how many datagrams from one on make a run, 1 or more: they have one destination, together the size of one
-     * datagram at most, and all but the last have the same length.
+     * Returns the length of the run of datagrams that begins at index {@code first}, which is 1 or more. The datagrams of a run have
+     * the same destination, all except the last have the same length, and together they are no larger than the largest datagram.
      */
     int runFrom(int first, int countMax) {
         int eachBytes = length(first);
@@ -164,7 +166,7 @@ public final class DatagramBatch {
         return end - first;
     }
 
-    /** Where a datagram begins in the memory, or where the next would. */
+    /** Returns the offset in the memory at which a datagram begins. For the index after the last, it is where the next would begin. */
     int start(int index) {
         return index == 0 ? 0 : ends[index - 1];
     }

@@ -8,7 +8,7 @@ import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How large a datagram may be that leaves this host in one piece, by what its interfaces carry (their MTU). */
+/** Finds the largest datagram that leaves this host without IP fragmentation, from the MTU of its network interfaces. */
 public final class DatagramSizes {
 
     private static final int IPV4_AND_UDP_HEADER_BYTES = 28;
@@ -17,14 +17,15 @@ public final class DatagramSizes {
     private DatagramSizes() {}
 
     /**
-     * Returns the largest datagram for a socket, in bytes: what the interface of its address carries. Where it is bound to any address,
-     * what all interfaces carry that are up, and at most what Ethernet does.
+     * Returns the largest datagram for a socket, in bytes, which follows from the MTU of the interface that has its address. For a
+     * socket that is bound to the wildcard address, it follows from the smallest MTU of the interfaces that are up, and is at most
+     * what Ethernet carries.
      */
     public static int of(InetAddress bind) {
         try {
             return of(bind, bind.isAnyLocalAddress() ? mtusUp() : mtuOf(bind));
         } catch (SocketException e) {
-            // The system does not tell.
+            // The operating system does not report the MTUs, so the defaults apply.
             return of(bind, List.of());
         }
     }

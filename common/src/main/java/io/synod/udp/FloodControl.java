@@ -3,25 +3,27 @@ package io.synod.udp;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when refused datagrams are a flood, so that unknown sources are read only for a small share of the time, and when. A flood
- * begins with many refusals, and is over once all datagrams of unknown sources were read for a while. Meanwhile each source of
- * datagrams that are acted on gets a socket of its own ({@link SourceSockets}); to find these sources, everything is read as usual at
- * first. Reads no clock. Not thread-safe.
+ * Decides when refused datagrams amount to a flood, and when datagrams of unknown sources may be read during a flood. They are then
+ * read for only a small share of the time. A flood begins with many refusals, and ends once all datagrams of unknown sources could be
+ * read for a while.
+ *
+ * <p>During a flood, each source whose datagrams are acted on gets its own socket ({@link SourceSockets}). To find these sources, all
+ * datagrams are still read as usual at the start of the flood. Reads no clock. Not thread-safe.
  */
 final class FloodControl {
 
-    /** How many datagrams are refused within {@link #WINDOW_NANOS} in a flood: five thousand a second. */
+    /** A flood begins when this many datagrams are refused within {@link #WINDOW_NANOS}, which is five thousand a second. */
     static final int REFUSED_MIN = 500;
 
     static final long WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** How long everything is still read as usual in a flood; heartbeats come ten times as often. */
+    /** For how long all datagrams are still read as usual at the start of a flood. This time covers ten heartbeats. */
     static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** Unknown sources are read for one part in this many of the time. */
+    /** During a flood, unknown sources are read for {@code 1 / SHARE} of the time. */
     static final int SHARE = 50;
 
-    /** How long all datagrams of unknown sources must have been read until the flood is over. */
+    /** A flood ends when all datagrams of unknown sources could be read for this long. */
     static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
@@ -44,7 +46,7 @@ final class FloodControl {
         return flooded && nowNanos - limitedFromNanos >= 0;
     }
 
-    /** Ends a flood, whatever arrives. */
+    /** Ends a flood, even if refused datagrams keep arriving. */
     void end() {
         flooded = false;
         refusedInWindow = 0;
@@ -56,11 +58,11 @@ final class FloodControl {
     }
 
     /**
-     * Takes the result for datagrams of unknown sources that were read together; for all datagrams while there is no flood.
+     * Records the outcome for datagrams of unknown sources that were read together. Outside a flood, all datagrams are recorded.
      *
-     * @param read how many there were
+     * @param read how many datagrams were read
      * @param refused how many of them were not acted on
-     * @param all whether no others were waiting
+     * @param all whether no further datagrams were waiting
      * @param spentNanos how long it took to receive and to judge them
      */
     void judged(int read, int refused, boolean all, long spentNanos, long nowNanos) {
@@ -81,7 +83,7 @@ final class FloodControl {
             return;
         }
         nextReadNanos = nowNanos + Math.max(PAUSE_NANOS_MIN, (SHARE - 1) * spentNanos);
-        // If most datagrams are acted on, more than can be read is load, not a flood.
+        // If more datagrams arrive than can be read but most of them are acted on, that is real load and not a flood.
         if (many || (!all && 2 * refused > read)) {
             quietSinceNanos = nowNanos;
         } else if (nowNanos - quietSinceNanos > QUIET_NANOS) {

@@ -16,23 +16,26 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps a flood of refused datagrams away from those that are acted on: during one, the sources of these have {@link SourceSockets},
- * and the common socket, which gets the datagrams of unknown sources, is read as {@link FloodControl} allows. Everything but {@link
- * #socketsOpen} belongs to one thread.
+ * Keeps a flood of refused datagrams from crowding out valid ones. During a flood, the sources of valid datagrams get
+ * {@link SourceSockets}. The common socket then receives only the datagrams of unknown sources, and is read as {@link FloodControl}
+ * allows. All methods except {@link #socketsOpen} are for one thread.
  */
 final class FloodGuard {
 
-    /** How long everything is read as usual if the system does not support what is needed. */
+    /** For how long the guard stays off after it found that the operating system does not support sockets for single sources. */
     private static final long GIVEN_UP_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** The buffer of the common socket in a flood, a small one: old datagrams are of no use by the time they are read. */
+    /**
+     * The receive buffer of the common socket during a flood. It is small, because datagrams that have waited long are useless by the
+     * time they are read.
+     */
     private static final int SHORT_BUFFER_BYTES = 256 << 10;
 
     /** Receives from a channel into the free part of a batch. */
     @FunctionalInterface
     interface Drain {
 
-        /** Returns whether nothing is left. */
+        /** Returns whether the channel has no more datagrams waiting. */
         boolean drain(DatagramChannel channel, DatagramBatch batch, int datagramsMax) throws ClosedChannelException;
     }
 
@@ -71,7 +74,7 @@ final class FloodGuard {
         this.idleUntilNanos = nanoClock.getAsLong();
     }
 
-    /** Whether datagrams are received by {@link #receive}: there is a flood, or there are still sockets from one. */
+    /** Returns whether datagrams must be read through {@link #receive}, because there is a flood or its sockets are still open. */
     boolean isOn() {
         return on;
     }
@@ -82,8 +85,8 @@ final class FloodGuard {
     }
 
     /**
-     * Fills an emptied batch from the sockets of sources and, if unknown sources may be read now, from the common one, which gets at
-     * most half of the room. They take turns in being first.
+     * Fills an empty batch from the source sockets, and from the common socket if unknown sources may be read now. The common socket
+     * gets at most half of the batch. The two kinds of socket take turns in being read first.
      */
     void receive(DatagramBatch batch, int datagramsMax) throws IOException {
         begunNanos = nanoClock.getAsLong();
@@ -118,7 +121,7 @@ final class FloodGuard {
     private void receiveFromSockets(DatagramBatch batch, int datagramsMax) throws IOException {
         ready.clear();
         selector.selectNow(noteReady);
-        // A source that always has more than fits must not keep the others from their turn.
+        // Rotate the first source, so that a source that always has more than fits cannot starve the others.
         turn++;
         for (int i = 0; i < ready.size(); i++) {
             sockets.drain(ready.get(Math.floorMod(turn + i, ready.size())), drain, batch, datagramsMax, begunNanos);
@@ -131,12 +134,15 @@ final class FloodGuard {
         }
     }
 
-    /** While unknown sources may not be read, their datagrams end no wait. */
+    /** While unknown sources are limited, keeps their datagrams from waking the selector. */
     private void listen(boolean limited) {
         commonKey.interestOps(limited ? 0 : SelectionKey.OP_READ);
     }
 
-    /** Ends one round after the drops were counted, so that none is missed in between. */
+    /**
+     * Counts the kernel's drops in one round, and closes the source sockets only in the next. Counting takes a while, and the extra
+     * round reads the datagrams that arrive meanwhile.
+     */
     private void endOnceCounted() throws IOException {
         if (areDropsCounted) {
             end();
@@ -147,7 +153,7 @@ final class FloodGuard {
     }
 
     /**
-     * Takes the result for the datagrams of a batch, if they were handed to a handler.
+     * Records which datagrams of a batch were acted on, if the batch was given to a handler.
      *
      * @return whether a flood began
      */
@@ -195,13 +201,13 @@ final class FloodGuard {
         socketsOpen = sockets.size();
     }
 
-    /** Shortens a wait to when unknown sources may be read again. */
+    /** Shortens a wait so that it ends when unknown sources may be read again. */
     long waitNanos(long nanosMax) {
         long nowNanos = nanoClock.getAsLong();
         return control.isLimited(nowNanos) ? Math.min(nanosMax, control.nextReadNanos() - nowNanos) : nanosMax;
     }
 
-    /** Reads everything as usual for a while, since the system does not support what is needed. */
+    /** Turns the guard off for a while, because the operating system does not support sockets for single sources. */
     void giveUp() throws IOException {
         idleUntilNanos = nanoClock.getAsLong() + GIVEN_UP_NANOS;
         control.end();

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The little that {@link SocketCalls} needs of {@code java.lang.foreign}. This module is compiled for Java 21, which lacks
- * that API, so the handles are made by reflection. Calls through them cost the same as through any other handle.
+ * The small part of {@code java.lang.foreign} that {@link SocketCalls} needs. This module is compiled for Java 21, which lacks that
+ * API, so the handles are made by reflection. Calls through them cost the same as through any other handle.
  */
 final class ForeignFunctions {
 
@@ -31,8 +31,8 @@ final class ForeignFunctions {
     }
 
     /**
-     * Links a function of the C library whose arguments and result are {@code int} or {@code long}. The handle takes a
-     * {@linkplain #segmentOf segment} first, as an {@code Object}, and leaves {@code errno} there.
+     * Links a function of the C library whose arguments and result are {@code int} or {@code long}. The handle takes an extra first
+     * argument of type {@code Object}, which is a {@linkplain #segmentOf segment} in which the call stores {@code errno}.
      */
     static MethodHandle link(String name, MethodType signature) {
         Class<?> linkerType = type("Linker");
@@ -58,7 +58,7 @@ final class ForeignFunctions {
         return call(type("MemorySegment"), null, "ofBuffer", List.of(java.nio.Buffer.class), direct);
     }
 
-    /** Returns the address of the first byte of a direct buffer, which holds while the buffer is reachable. */
+    /** Returns the address of the first byte of a direct buffer. The address is valid while the buffer is reachable. */
     static long addressOf(ByteBuffer direct) {
         return (long) call(type("MemorySegment"), segmentOf(direct.duplicate().clear()), "address", List.of());
     }

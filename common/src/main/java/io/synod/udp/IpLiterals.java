@@ -5,7 +5,7 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.regex.Pattern;
 
-/** Reads addresses that are given by number, and never asks a resolver. Java has such a method only from version 22 on. */
+/** Parses numeric IP addresses without ever asking a name resolver. Java has such a method only from version 22 on. */
 public final class IpLiterals {
 
     private static final Pattern IPV4 = Pattern.compile("[0-9]{1,10}(\\.[0-9]{1,10}){0,3}");
@@ -13,14 +13,14 @@ public final class IpLiterals {
     private IpLiterals() {}
 
     /**
-     * Reads an address of IPv4, or one of IPv6 with or without brackets.
+     * Parses an IPv4 address, or an IPv6 address with or without brackets.
      *
      * @throws IllegalArgumentException if the text is neither
      */
     public static InetAddress parse(String text) {
         try {
             if (text.contains(":")) {
-                // A text in brackets is never taken for a name.
+                // The JDK never looks up a text in brackets as a host name.
                 return InetAddress.getByName(text.startsWith("[") ? text : "[" + text + "]");
             }
             return InetAddress.getByAddress(ipv4(text));
@@ -29,7 +29,7 @@ public final class IpLiterals {
         }
     }
 
-    /** Of fewer than four parts the last fills all bytes that are left, so 127.1 is 127.0.0.1. */
+    /** Parses an IPv4 address. If it has fewer than four parts, the last part fills all remaining bytes, so 127.1 is 127.0.0.1. */
     private static byte[] ipv4(String text) throws UnknownHostException {
         if (!IPV4.matcher(text).matches()) {
             throw new UnknownHostException(text);

@@ -16,10 +16,11 @@ final class KernelDrops {
     private KernelDrops() {}
 
     /**
-     * Returns the drops of the sockets at an address; empty if the system does not count them.
+     * Returns how many datagrams were dropped at the sockets with a local address; empty if the operating system does not count them.
      *
-     * @param local the address of a socket; one bound to all addresses of the host has a single one once it is connected
-     * @param remote the address that the socket is connected to; null for all at the address, connected or not
+     * @param local the address that the sockets are bound to. For the wildcard address only the port is compared, because such a
+     *     socket gets a specific address once it is connected
+     * @param remote the address that the socket is connected to; null for all sockets at the local address, connected or not
      */
     static OptionalLong read(InetSocketAddress local, @Nullable InetSocketAddress remote) {
         String table = local.getAddress() instanceof Inet4Address ? "/proc/net/udp" : "/proc/net/udp6";
@@ -30,7 +31,7 @@ final class KernelDrops {
         }
     }
 
-    /** Sums up the lines of the table for an address; addresses are words in the host's byte order. */
+    /** Sums the drops in the table's lines for an address. The table shows addresses as 32-bit words in the host's byte order. */
     static OptionalLong find(List<String> lines, InetSocketAddress local, @Nullable InetSocketAddress remote) {
         String bound = local.getAddress().isAnyLocalAddress() ? port(local) : hex(local);
         String connected = remote == null ? null : hex(remote);

@@ -4,15 +4,15 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.Security;
 
-/** Finds the address of a name; may take long, since it is never called on the loop's thread. */
+/** Resolves a host name. It is never called on the loop's thread, so it may take long. */
 @FunctionalInterface
 public interface NameResolver {
 
     InetAddress resolve(String host) throws UnknownHostException;
 
     /**
-     * The system's resolver. The Java platform caches an address for 30 s by default, and for 10 s that a name was not found;
-     * this sets 5 s, unless it is configured, and 1 s.
+     * Returns the system's resolver. By default Java caches a successful lookup for 30 s and a failed lookup for 10 s. This method
+     * lowers the first time to 5 s, unless it is configured, and the second time to 1 s.
      */
     static NameResolver system() {
         setIfUnset("networkaddress.cache.ttl", "5");

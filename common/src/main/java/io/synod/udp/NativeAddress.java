@@ -22,7 +22,7 @@ final class NativeAddress {
     private static final int INET6_AT = 8;
     private static final int SCOPE_AT = 24;
 
-    /** Where an address of IPv4 stands within the address of IPv6 that it is mapped to, after two bytes 0xFF. */
+    /** The offset of the IPv4 address within an IPv4-mapped IPv6 address. Two bytes of 0xFF precede it. */
     private static final int MAPPED_AT = INET6_AT + 12;
 
     private static final int CACHED = 64;
@@ -30,7 +30,10 @@ final class NativeAddress {
     private final ByteBuffer memory = SocketCalls.allocate(BYTES_MAX);
     private final long pointer = ForeignFunctions.addressOf(memory);
 
-    /** Addresses of IPv4 that were read, by a hash of their first eight bytes, which hold all of them. */
+    /**
+     * A cache of the IPv4 addresses that were read. It is indexed by a hash of the struct's first eight bytes, which hold the whole
+     * address.
+     */
     private final long[] cachedBytes = new long[CACHED];
 
     private final @Nullable InetSocketAddress[] cached = new @Nullable InetSocketAddress[CACHED];
@@ -39,7 +42,7 @@ final class NativeAddress {
         return pointer;
     }
 
-    /** Returns what the system has written here; null if it is no address of the internet. */
+    /** Returns the address that the operating system has written here; null if it is neither IPv4 nor IPv6. */
     @Nullable
     InetSocketAddress read() throws UnknownHostException {
         if (memory.getShort(0) == AF_INET6) {
@@ -70,9 +73,9 @@ final class NativeAddress {
     }
 
     /**
-     * Writes an address for a socket of IPv4 or IPv6.
+     * Writes an address in the form that an IPv4 or IPv6 socket needs.
      *
-     * @return its length in bytes; 0 if such a socket does not reach it
+     * @return the length of the struct in bytes; 0 if such a socket cannot reach the address
      */
     int write(InetSocketAddress address, boolean inet6) {
         InetAddress host = address.getAddress();

@@ -11,22 +11,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the path of an endpoint's datagrams: {@link OffloadSocket} where the system has it, and otherwise NIO, with one
- * system call a datagram. NIO also serves until the native calls are linked, which happens beside the loop. Receiving and
- * sending belong to one thread at a time; the rest to any.
+ * Chooses how an endpoint sends and receives: through {@link OffloadSocket} if the operating system supports it, and otherwise through
+ * NIO, with one system call per datagram. NIO is also used until a background thread has linked the native calls. Only one thread at a
+ * time may receive and send. The other methods may be called by any thread.
  */
 final class Offload {
 
     private static final String SEGMENTS = "UDP_SEGMENT and UDP_GRO";
     private static final String LINKING = "NIO (the native calls are being linked)";
 
-    /** With so many destinations that take no runs, none is sent any. */
+    /** Once this many destinations have refused runs of datagrams, runs are no longer sent to any destination. */
     private static final int EXCEPTED_MAX = 64;
 
     private final InetSocketAddress local;
     private final Thread linking = Thread.ofPlatform().daemon().name("paxos-offload").unstarted(this::link);
 
-    /** The destinations whose route has refused a run, such as one with a smaller MTU. */
+    /** The destinations whose route has refused a run of datagrams, for example because it has a smaller MTU. */
     private final Set<SocketAddress> excepted = new HashSet<>();
 
     private volatile String path = LINKING;
@@ -36,7 +36,11 @@ final class Offload {
     private boolean segments;
     private boolean closed;
 
-    /** @param local where the endpoint's channel is bound */
+    /**
+     * Starts to link the native calls, if offload is wanted and possible.
+     *
+     * @param local the address that the endpoint's channel is bound to
+     */
     Offload(InetSocketAddress local, boolean wanted) {
         this.local = local;
         String obstacle = wanted ? obstacle() : "offload is turned off, or datagrams are too large to gain from it";
@@ -58,7 +62,8 @@ final class Offload {
 
     private void link() {
         try {
-            // The first call of a handle takes long too, and no descriptor is -1.
+            // The first call of a handle is slow too, so each is called once here. The descriptor -1 is invalid, so the calls have no
+            // effect.
             SocketCalls calls = new SocketCalls();
             calls.recvmsg(-1, 0);
             calls.sendmsg(-1, 0);
@@ -70,7 +75,7 @@ final class Offload {
         }
     }
 
-    /** Turns to the native calls if they are ready. To be called only while no other socket shares the port. */
+    /** Switches to the native calls if they are linked. It may be called only while no other socket shares the port. */
     void adopt() {
         if (linked) {
             linked = false;
@@ -90,13 +95,16 @@ final class Offload {
         }
     }
 
-    /** What the channel must be read through; null for NIO. */
+    /** Returns the socket through which the channel must be read; null if the channel is read through NIO. */
     @Nullable
     OffloadSocket socket() {
         return socket;
     }
 
-    /** Sends the run that begins with a datagram of a batch. Returns how many were sent; 0 if NIO is to send that one. */
+    /**
+     * Sends the run of datagrams that begins at index {@code first} of a batch. Returns how many datagrams were sent, or 0 if the
+     * caller is to send the first datagram through NIO.
+     */
     int send(DatagramBatch batch, int first) throws ClosedChannelException {
         OffloadSocket open = socket;
         int count = open != null && segments ? batch.runFrom(first, OffloadSocket.SEGMENTS_MAX) : 1;
@@ -118,7 +126,7 @@ final class Offload {
         listener.accept(chosen);
     }
 
-    /** The path in words, with the reason where it is not the fast one. */
+    /** Describes how datagrams are sent and received, with the reason if offload is not used. */
     String path() {
         return path;
     }

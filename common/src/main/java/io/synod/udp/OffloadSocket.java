@@ -9,23 +9,24 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 
 /**
- * Sends and receives many datagrams in one system call, on the socket of a {@link DatagramChannel}: {@code UDP_SEGMENT}
- * has the system or the network card cut a run of equal datagrams, and {@code UDP_GRO} hands over those that arrived
- * together (udp(7)). The structs are those of 64-bit Linux. Thread-safe, so that no call meets a descriptor that is closed.
+ * Sends and receives many datagrams in one system call, on the socket of a {@link DatagramChannel}. With {@code UDP_SEGMENT}, the
+ * kernel or the network card splits one buffer into a run of datagrams of equal length. With {@code UDP_GRO}, the kernel returns
+ * datagrams that arrived together in one buffer (udp(7)). The struct layouts are those of 64-bit Linux. The class is thread-safe, so
+ * that no call can use a descriptor that another thread has closed.
  */
 final class OffloadSocket {
 
-    /** What became of a run that was to be sent. */
+    /** The result of sending a run of datagrams. */
     enum Sent {
         ALL,
 
-        /** None was sent, for a reason that may pass. */
+        /** No datagram was sent, for a reason that may be temporary. */
         NONE,
 
-        /** None was sent: the route to this destination does not take such a run. */
+        /** No datagram was sent, because the route to this destination does not accept such a run. */
         NOT_ON_ROUTE,
 
-        /** None was sent: the driver of the network card does not cut datagrams. */
+        /** No datagram was sent, because the driver of the network card does not support segmentation. */
         UNSUPPORTED
     }
 
@@ -42,7 +43,7 @@ final class OffloadSocket {
     private static final int EINVAL = 22;
     private static final int EMSGSIZE = 90;
 
-    // A msghdr, then its single iovec, then its single cmsghdr with room for an int.
+    // The offsets in a msghdr, which is followed by its single iovec and by its single cmsghdr with room for an int.
     private static final int NAME = 0;
     private static final int NAME_LENGTH = 8;
     private static final int IOV = 16;
@@ -81,13 +82,13 @@ final class OffloadSocket {
         }
     }
 
-    /** NIO does not tell the descriptor of a channel, so the open ones are asked where they are bound. */
+    /** Finds the channel's file descriptor. NIO does not expose it, so the bound address of each open descriptor is checked. */
     private int find(InetSocketAddress local) throws IOException {
         String[] open = new File("/proc/self/fd").list();
         for (String number : open == null ? new String[0] : open) {
             int candidate = Integer.parseInt(number);
             header.putInt(NAME_LENGTH, NativeAddress.BYTES_MAX);
-            // A TCP socket at the same port refuses the option, which changes nothing for one of UDP.
+            // Setting the option rules out a TCP socket at the same port, which refuses it. On a UDP socket the value 0 has no effect.
             if (calls.getsockname(candidate, name.pointer(), headerPointer + NAME_LENGTH) == 0
                     && local.equals(name.read()) && setOption(candidate, UDP_SEGMENT, 0)) {
                 return candidate;
@@ -102,9 +103,9 @@ final class OffloadSocket {
     }
 
     /**
-     * Receives a datagram, or several of one source, into a batch, which must have room.
+     * Receives one datagram, or several from one source, into a batch, which must have room.
      *
-     * @return how many of them were longer than {@code bytesMax} and are not kept; -1 if none waits
+     * @return how many datagrams were dropped because they are longer than {@code bytesMax}; -1 if no datagram was waiting
      */
     synchronized int receive(DatagramBatch batch, int bytesMax) throws IOException {
         requireOpen();
@@ -157,7 +158,9 @@ final class OffloadSocket {
         }
     }
 
-    /** To be called before the channel is closed, after which its descriptor may be that of another file. */
+    /**
+     * Prevents further system calls. It must be called before the channel is closed, because another file may then get the descriptor.
+     */
     synchronized void close() {
         closed = true;
     }

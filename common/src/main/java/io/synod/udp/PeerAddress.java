@@ -38,7 +38,7 @@ public record PeerAddress(String host, int port) {
         }
     }
 
-    /** Returns the address if the host is given by number, which needs no resolver; null if it is a name. */
+    /** Returns the address if the host is a numeric IP address, which needs no resolver; null if the host is a name. */
     @Nullable
     InetSocketAddress literal() {
         boolean numeric = host.contains(":") || host.chars().allMatch(c -> c == '.' || (c >= '0' && c <= '9'));

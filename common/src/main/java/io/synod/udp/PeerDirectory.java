@@ -18,9 +18,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses of the configured nodes. Names are resolved on a thread of the directory's own: every second until it works, then
- * every ten seconds, and every second again while the peer is silent, since it may have restarted elsewhere. Peers are known by the id in
- * the header of their datagrams; the address here is only where to send to. Lookups may be made by any thread and never wait.
+ * The addresses of the configured nodes. An address only says where to send, because the sender of a datagram is identified by the id
+ * in its header. Any thread may ask for an address, and the call never blocks.
+ *
+ * <p>The directory resolves host names on its own thread. It tries a name every second until that succeeds, and then every ten
+ * seconds. While a peer is silent, its name is resolved every second again, because the peer may have restarted at another address.
  */
 public final class PeerDirectory implements AutoCloseable {
 
@@ -33,7 +35,7 @@ public final class PeerDirectory implements AutoCloseable {
     }
 
     /**
-     * A peer for people to read.
+     * A description of a peer, for display to operators.
      *
      * @param node its id
      * @param configured the address as configured
@@ -61,13 +63,16 @@ public final class PeerDirectory implements AutoCloseable {
 
     private static final Comparator<NodeId> BY_TYPE_AND_ID =
             Comparator.comparing(NodeId::type).thenComparingInt(NodeId::id);
-    /** How often names that need it are looked up. */
+    /** How often a name is looked up while it is unresolved or its peer is silent. */
     public static final long RESOLVE_INTERVAL_NANOS = 1_000_000_000L;
 
-    /** One lookup in this many takes all names, also of peers that are not silent: one that moved sends, but receives nothing. */
+    /**
+     * Once in this many rounds of lookups, the names of all peers are looked up, even if they are not silent. A peer that has moved
+     * can still send, although it receives nothing.
+     */
     static final int LOOKUPS_PER_FULL = 10;
 
-    /** The name of a peer that sent something within this time is looked up only with all others. */
+    /** A peer counts as silent after this time. The name of a peer that is not silent is looked up only when all names are. */
     public static final long SILENCE_NANOS = 3_000_000_000L;
 
     private final Map<NodeId, PeerAddress> own;
@@ -81,10 +86,12 @@ public final class PeerDirectory implements AutoCloseable {
     private long lookups;
 
     /**
+     * Creates a directory that does not resolve names yet.
+     *
      * @param peers the configured nodes
      * @param resolver looks up names
-     * @param onMove takes, on the directory's thread, each peer that got another address, with the previous one, or that cannot be
-     *        resolved
+     * @param onMove is called on the directory's thread for each peer that got a new address, with the previous address, and for each
+     *     peer whose name cannot be resolved
      */
     public PeerDirectory(Map<NodeId, PeerAddress> peers, NameResolver resolver,
             BiConsumer<Peer, @Nullable InetSocketAddress> onMove) {
@@ -94,7 +101,7 @@ public final class PeerDirectory implements AutoCloseable {
         peers.forEach((node, configured) -> entries.put(node, new Entry(node, configured)));
     }
 
-    /** Uses the addresses that a membership names; of others it names none, and what is configured here holds. */
+    /** Uses the addresses that a membership names. A member for which it names no address keeps the one that it has here. */
     public void use(Membership members) {
         ClusterLayout layout = members.layout();
         use(members.acceptors(), layout::acceptor);
@@ -108,13 +115,13 @@ public final class PeerDirectory implements AutoCloseable {
                 try {
                     put(nodeOf.apply(member.id()), PeerAddress.parse(member.address()));
                 } catch (IllegalArgumentException ignored) {
-                    // Whatever another node told: the member stays where it was.
+                    // Another node sent a malformed address, so the member keeps its present address.
                 }
             }
         }
     }
 
-    /** Has a node again where it is configured here, if it is. */
+    /** Resets a node to the address in this node's configuration, or removes the node if it is not configured. */
     public void restore(NodeId node) {
         PeerAddress configured = own.get(node);
         if (configured == null) {
@@ -124,7 +131,7 @@ public final class PeerDirectory implements AutoCloseable {
         }
     }
 
-    /** Has a node at an address from now on. */
+    /** Sets the address of a node. */
     public void put(NodeId node, PeerAddress address) {
         Entry before = entries.get(node);
         if (before == null || !before.configured.equals(address)) {
@@ -133,12 +140,12 @@ public final class PeerDirectory implements AutoCloseable {
         }
     }
 
-    /** Sets what knows how long a peer has been silent. */
+    /** Sets the source that tells how long a peer has been silent. */
     public void setSilence(Silence newSilence) {
         this.silence = newSilence;
     }
 
-    /** Starts to resolve names; without any there is no thread. */
+    /** Starts to resolve names. No thread is started while all addresses are numeric. */
     public synchronized void start() {
         started = true;
         startIfNamed();
@@ -193,7 +200,7 @@ public final class PeerDirectory implements AutoCloseable {
         return sorted(entries.values().stream());
     }
 
-    /** Returns the peers that nothing can be sent to. */
+    /** Returns the peers whose names are not resolved, so that nothing can be sent to them. */
     public List<Peer> missing() {
         return sorted(entries.values().stream().filter(e -> e.address == null));
     }

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * The calls of Linux's C library that NIO lacks, by the foreign function API. Addresses are those of direct buffers.
- * Loading this class takes a tenth of a second or more. An object is for one thread at a time.
+ * The functions of Linux's C library that NIO lacks, called through the foreign function API. Pointer arguments are addresses of
+ * direct buffers. Loading this class takes a tenth of a second or more. Only one thread at a time may use an object.
  */
 final class SocketCalls {
 

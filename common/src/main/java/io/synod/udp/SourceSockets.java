@@ -21,25 +21,26 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sockets at the same port as a common one, each connected to one source: the system puts the datagrams of that source into the
- * socket's own buffer, however full that of the common one is. Nothing is sent from them. They belong to one thread.
+ * Extra sockets at the same port as the common socket, each connected to one source. The kernel puts the datagrams of that source into
+ * the extra socket's own buffer, however full the common socket's buffer is. These sockets only receive, and only one thread uses
+ * them.
  */
 final class SourceSockets {
 
     static final int SOCKETS_MAX = 256;
 
-    /** The system limits the size of all buffers together; this much is plenty for one source. */
+    /** The largest receive buffer for one source. It is plenty, and the operating system limits the total size of all buffers. */
     private static final int RECEIVE_BUFFER_BYTES_MAX = 2 << 20;
 
-    /** A source that was silent for this long loses its socket to another, if there is no room for more. */
+    /** When no more sockets may be opened, a source that has been silent for this long loses its socket to a new source. */
     static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A socket that got nothing for this long, though its source sent to the common one, does not work. */
+    /** A socket counts as broken if it has received nothing for this long while its source's datagrams reach the common socket. */
     static final long UNUSED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final SocketOption<Boolean> SHARED = StandardSocketOptions.SO_REUSEPORT;
 
-    /** The socket of one source; it is attached to its key. */
+    /** The socket of one source. It is the attachment of its selection key. */
     private static final class SourceSocket {
         private final InetSocketAddress source;
         private final DatagramChannel channel;
@@ -64,7 +65,11 @@ final class SourceSockets {
     private final Set<InetSocketAddress> unreachable = new HashSet<>();
     private long dropsBeforeClose;
 
-    /** @param drops counts the datagrams that the system dropped at the buffers of sockets that are closed */
+    /**
+     * Creates an empty set of sockets.
+     *
+     * @param drops counts the datagrams that the kernel dropped at the buffers of source sockets that have since been closed
+     */
     SourceSockets(DatagramChannel common, Selector selector, StandardProtocolFamily family, InetSocketAddress local,
             int receiveBufferBytes, LongAdder drops) {
         this.common = common;
@@ -86,8 +91,8 @@ final class SourceSockets {
     }
 
     /**
-     * Opens a socket for each of these sources that has none, as long as there is room. A source to which the system does
-     * not connect gets none, until all are closed.
+     * Opens a socket for each of the given sources that has none, as long as there is room. If the operating system refuses to connect
+     * to a source, that source is not tried again until all sockets have been closed.
      *
      * @throws IOException if the system does not let sockets share a port, or does not deliver datagrams to the socket of their source
      */
@@ -106,7 +111,7 @@ final class SourceSockets {
         if (wanted.isEmpty()) {
             return;
         }
-        // The system lets a socket join a port if all sockets there agree. They do so only for this moment, so that at any
+        // A socket can join a port only if all sockets at that port allow sharing. They allow it only for this moment, so that at any
         // other time a second process with the same port fails to start.
         try {
             share(true);
@@ -125,7 +130,10 @@ final class SourceSockets {
         return sockets.size() + wanted.size() < SOCKETS_MAX;
     }
 
-    /** Returns null if the system refuses to connect to the source, whose address may be forged. */
+    /**
+     * Opens a socket that is connected to a source. Returns null if the operating system refuses to connect to the source's address,
+     * which may be forged.
+     */
     private @Nullable SourceSocket connect(InetSocketAddress source, long nowNanos) throws IOException {
         DatagramChannel channel = DatagramChannel.open(family);
         try {
@@ -184,7 +192,7 @@ final class SourceSockets {
         return true;
     }
 
-    /** A registered channel takes datagrams until the next selection of its selector, which closes it for good. */
+    /** Completes the closing of channels. A closed channel that is registered keeps receiving until its selector's next selection. */
     private void releaseClosed() throws IOException {
         selector.selectNow(ready -> {});
     }
@@ -202,13 +210,16 @@ final class SourceSockets {
         }
     }
 
-    /** Reads what the system dropped at the buffers of these sockets, before they are closed: it takes a while. */
+    /**
+     * Reads how many datagrams the kernel dropped at the buffers of these sockets. It is called before they are closed, and takes a
+     * while.
+     */
     void countDrops() throws IOException {
         InetSocketAddress nobody = new InetSocketAddress(InetAddress.getByAddress(new byte[addressBytes()]), 0);
         dropsBeforeClose = KernelDrops.read(local, null).orElse(0) - KernelDrops.read(local, nobody).orElse(0);
     }
 
-    /** Closes all of them. What waits in them is lost. */
+    /** Closes all source sockets. Datagrams that wait in them are lost. */
     void close() throws IOException {
         unreachable.clear();
         if (sockets.isEmpty()) {

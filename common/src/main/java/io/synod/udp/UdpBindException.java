@@ -3,7 +3,7 @@ package io.synod.udp;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
-/** A UDP address cannot be bound: it is taken, or not of this host. */
+/** A UDP address cannot be bound, because it is in use or does not belong to this host. */
 public final class UdpBindException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -21,15 +21,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One bound, non-blocking UDP socket. It receives what is there into a batch, sends a batch, and waits for the next
- * datagram. Errors of the network are counted: the datagram is lost, as any may be.
+ * One bound, non-blocking UDP socket. It receives the waiting datagrams into a batch, sends a batch, and waits for the next datagram.
+ * A network error is only counted, because any datagram may be lost anyway.
  *
- * <p>If {@link #judged} shows a flood of refused datagrams, each source of others gets a socket of its own at the same port until the
- * flood is over, and datagrams of unknown sources are read for a fiftieth of the time. So a flood takes neither the buffer nor much of
- * the time of datagrams that are acted on.
+ * <p>If {@link #judged} detects a flood of refused datagrams, each source of valid datagrams gets its own socket at the same port
+ * until the flood is over. Datagrams of unknown sources are then read for only a fiftieth of the time. So a flood takes no buffer
+ * space and little time from the valid datagrams.
  *
- * <p>Receiving, judging, sending and waiting belong to one thread at a time; {@link #open}, {@link #close}, {@link #wakeup} and the
- * readings to any.
+ * <p>Only one thread at a time may receive, judge, send and wait. Any thread may call {@link #open}, {@link #close}, {@link #wakeup}
+ * and the methods that only report state.
  */
 public final class UdpEndpoint implements AutoCloseable {
 
@@ -51,7 +51,11 @@ public final class UdpEndpoint implements AutoCloseable {
         this(settings, System::nanoTime);
     }
 
-    /** @param nanoClock measures how long floods last */
+    /**
+     * Creates an endpoint that is not open yet.
+     *
+     * @param nanoClock measures how long floods last
+     */
     UdpEndpoint(UdpSettings settings, LongSupplier nanoClock) {
         this.settings = settings;
         this.nanoClock = nanoClock;
@@ -68,7 +72,7 @@ public final class UdpEndpoint implements AutoCloseable {
     /**
      * Binds the socket; no effect when it is open.
      *
-     * @throws BindException if the address is taken or not of this host
+     * @throws BindException if the address is in use or does not belong to this host
      */
     public synchronized void open() throws IOException {
         if (socket != null) {
@@ -111,19 +115,19 @@ public final class UdpEndpoint implements AutoCloseable {
         return last == null ? require().local : last;
     }
 
-    /** Returns how many bytes of waiting datagrams the system grants, by its own count; 0 when not open. */
+    /** Returns the size of the receive buffer that the operating system granted, in bytes as it counts them; 0 when not open. */
     public int receiveBufferBytesGranted() {
         Socket s = socket;
         return s == null ? 0 : s.receiveBufferBytes;
     }
 
-    /** Returns how many bytes on their way out the system grants, by its own count; 0 when not open. */
+    /** Returns the size of the send buffer that the operating system granted, in bytes as it counts them; 0 when not open. */
     public int sendBufferBytesGranted() {
         Socket s = socket;
         return s == null ? 0 : s.sendBufferBytes;
     }
 
-    /** Returns in words how datagrams reach the system: by offload, or by NIO and why. */
+    /** Describes whether datagrams are sent and received by offload or by NIO, and for NIO gives the reason. */
     public String path() {
         Socket s = socket;
         return s == null ? "none (the socket is closed)" : s.offload.path();
@@ -140,7 +144,7 @@ public final class UdpEndpoint implements AutoCloseable {
         require().offload.watch(listener);
     }
 
-    /** Returns the newest error of the network, for people to read. */
+    /** Returns a description of the latest network error, or null if there was none. */
     public @Nullable String lastError() {
         return lastError;
     }
@@ -152,7 +156,7 @@ public final class UdpEndpoint implements AutoCloseable {
         if (open.isEmpty()) {
             return open;
         }
-        // The drops of a source socket may be missing for a moment while it is closed: a counter must not fall.
+        // The drops of a source socket may be missing for a moment while it is being closed, but a counter must never fall.
         return OptionalLong.of(drops.accumulateAndGet(open.getAsLong() + counters.sourceSocketDrops.sum(), Math::max));
     }
 
@@ -222,7 +226,9 @@ public final class UdpEndpoint implements AutoCloseable {
         lastError = "receive: " + e.getMessage();
     }
 
-    /** Takes the result for the datagrams of a received batch, once it was handed to a handler. */
+    /**
+     * Records which datagrams of a received batch were acted on, to detect floods. It is called after a handler has seen the batch.
+     */
     public void judged(DatagramBatch batch) throws IOException {
         FloodGuard guard = require().guard;
         try {

@@ -51,7 +51,8 @@ public record UdpSettings(InetSocketAddress bind, int receiveBufferBytes, int se
     }
 
     /**
-     * Returns settings with or without offload. It is left out where no two datagrams fit into one system call.
+     * Returns settings with or without offload. Offload stays off if two datagrams of the largest size do not fit into one system
+     * call.
      *
      * @param sentBytesMax the largest datagram that the node sends
      */
