@@ -25,8 +25,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client node in this process: a socket at a port that the system chooses, a node, and its loop. Closing it says goodbye and closes
- * the socket. Thread-safe.
+ * A client node in this process. It consists of a socket at a port that the system chooses, a node, and the node's loop. Closing it
+ * lets the role send its last messages, and then closes the socket. Thread-safe.
  */
 public final class ClientNode implements AutoCloseable {
 
@@ -68,7 +68,7 @@ public final class ClientNode implements AutoCloseable {
         return node;
     }
 
-    /** Makes a node that does not run yet, so that the caller can build on its loop before the first output comes. */
+    /** Creates a node that does not run yet, so that the caller can set up whatever needs the loop before the first output arrives. */
     public static ClientNode of(ClusterFile cluster, Role role) {
         UdpSettings udp = UdpSettings.of(new InetSocketAddress(IpLiterals.parse(cluster.bindAddress()), 0))
                 .withOffload(cluster.offloads(), cluster.datagramBytesMax());
@@ -90,7 +90,7 @@ public final class ClientNode implements AutoCloseable {
     }
 
     /**
-     * Makes a node on any transport, which does not run yet.
+     * Creates a node that uses the given transport and does not run yet.
      *
      * @param keys null for plain text
      */

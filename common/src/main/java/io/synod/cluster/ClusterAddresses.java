@@ -29,15 +29,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who belongs to a cluster and where each configured node is.
+ * The members of a cluster and the address of each configured node.
  *
  * @param name the cluster's name
- * @param layout how many there are of each
+ * @param layout which nodes the cluster has for each role
  * @param addresses the address of each configured node, acceptors first, by id
  */
 public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, PeerAddress> addresses) {
 
-    /** Stands in a list in place of the address where nobody has an id, such as that of a member that was removed. */
+    /** The placeholder in a list of addresses for an id that no node has, such as the id of a removed member. */
     public static final String FREE = "-";
 
     private static final String QUORUM = "paxos.quorum.";
@@ -185,15 +185,15 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
         return new Quorums(acceptors, first, second);
     }
 
-    /** Returns how many learners must hold what is trimmed; a majority if {@code size} is null. */
+    /** Returns how many learners must hold an instance before acceptors trim it; a majority if {@code size} is null. */
     public int trimQuorum(@Nullable Integer size) {
         return sizeOfQuorum("trim", size, layout.learnerMajority(), layout.learnerIds().count(), "learner");
     }
 
     /**
-     * Returns how many learners must hold what an acceptor trims that is nearly full.
+     * Returns how many learners must hold an instance before a nearly full acceptor trims it.
      *
-     * @param size null for one, or for the trim quorum where that is configured
+     * @param size the configured number. If it is null, the result is {@code trim} if that is set, and otherwise one
      * @param trim the size of the trim quorum; null for a majority
      */
     public int trimMin(@Nullable Integer size, @Nullable Integer trim) {
@@ -230,8 +230,9 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
     }
 
     /**
-     * Returns the number that stands for the cluster in every datagram: a hash of its name and of whether it is one of replicas, so that
-     * it outlives every change of members. The first 8 bytes of a SHA-256; {@code docs/wire-format.md} says of what.
+     * Returns the number that identifies the cluster in every datagram. It is a hash of only the cluster's name and of whether the
+     * cluster consists of replicas, so no change of members alters it. The hash is the first 8 bytes of a SHA-256, whose input
+     * {@code docs/wire-format.md} specifies.
      */
     public long clusterId() {
         byte[] text = name.getBytes(StandardCharsets.UTF_8);

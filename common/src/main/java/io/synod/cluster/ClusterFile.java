@@ -37,25 +37,26 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What those outside of a cluster know of it: the file that {@code synod up} writes, or one made by hand, as properties or YAML, with
- * the {@code paxos.} properties of its services, and beside them
+ * The description of a cluster that commands and applications use to reach it. The file is written by {@code synod up} or by
+ * hand, as properties or YAML. It holds the {@code paxos.} properties of the cluster's services, and may also hold these:
  *
  * <pre>
  *   synod.http.learner-0=127.0.0.1:8800   where a node answers HTTP; by default 1,000 above its UDP port
  *   synod.trimmer=0                       the learner that is asked to trim; learner 0 by default, -1 for none
- *   paxos.security.key-file=client.keys   the keys that this cluster's clients seal with; beside this file if relative
- *   synod.token-file=ops.token            the file, seen from this one, with the token to show to services over HTTP
- *   synod.ca-file=ca.pem                  the same with the certificates to trust: with it, services are called over HTTPS
+ *   paxos.security.key-file=client.keys   the file with the keys that this cluster's clients seal with
+ *   synod.token-file=ops.token            the file with the token for HTTP calls to services
+ *   synod.ca-file=ca.pem                  the file with the certificates to trust; if set, services are called over HTTPS
  * </pre>
  *
+ * Relative paths are resolved against the directory of the cluster file.
  * Keys may also come from the environment, as for a service ({@code PAXOS_SECURITY_KEYFILE}, {@code PAXOS_SECURITY_KEYS}).
- * Without a file it is a cluster of the usual size at the usual ports of this host.
+ * Without a file, the cluster has the default size and uses the default ports of this host.
  */
 public final class ClusterFile {
 
-    /** The line that names the file of the token for HTTP. */
+    /** The property that names the file with the token for HTTP calls. */
     public static final String TOKEN_FILE = "synod.token-file";
-    /** The line that names the file of the certificates to trust. */
+    /** The property that names the file with the certificates to trust. */
     public static final String CA_FILE = "synod.ca-file";
 
     static final String HTTP = "synod.http.";
@@ -83,13 +84,13 @@ public final class ClusterFile {
         this.addresses = ClusterAddresses.of(values);
         this.quorums = addresses.quorums(values.find(QUORUM_PHASE1), values.find(QUORUM_PHASE2));
         this.timing = ClusterTiming.of(values);
-        // Clients do without a continuation that only services can fill in, since the new log tells them.
+        // Only services can fill in a placeholder. A client ignores such a continuation, because it learns it from the new log.
         boolean filledIn = values.named(CONTINUES.name()).stream().anyMatch(Setting::hasPlaceholder);
         this.continuation = filledIn ? null : continuation(values);
         values.named(HTTP).forEach(setting -> http.put(PropertyNames.uniform(setting.name()), httpAddress(setting)));
     }
 
-    /** The usual cluster at the usual ports of this host. */
+    /** Returns the default cluster, at the default ports of this host. */
     public static ClusterFile usual() {
         return new ClusterFile(List.of(), null);
     }
@@ -104,9 +105,10 @@ public final class ClusterFile {
     }
 
     /**
-     * As {@link #read(Path)}, with properties that win over the file's. A relative path in them is seen from the file.
+     * Reads a file like {@link #read(Path)}, with properties that override those of the file. A relative path in the overrides is
+     * resolved against the file's directory.
      *
-     * @throws ConfigurationException in one line with the name of the file, if the two do not describe a cluster
+     * @throws ConfigurationException in one line with the name of the file, if the file and the overrides do not describe a cluster
      */
     public static ClusterFile read(Path path, Map<String, String> overrides) {
         try {
@@ -144,7 +146,7 @@ public final class ClusterFile {
         return new ClusterFile(settings, null);
     }
 
-    /** Reads the file of a cluster that may have been started here; where there is none, it is the usual one. */
+    /** Reads the cluster file if it exists, and otherwise returns the default cluster. */
     public static ClusterFile readIfThere(Path path) {
         return Files.exists(path) ? read(path) : usual();
     }
@@ -181,9 +183,9 @@ public final class ClusterFile {
     }
 
     /**
-     * Returns the value of a property, in whatever spelling its name stands in the file; null if it is not there.
+     * Returns the value of a property, however the file spells its name; null if the property is not set.
      *
-     * @throws ConfigurationException if the value is one that only a service can fill in
+     * @throws ConfigurationException if the value has a placeholder that only a service can fill in
      */
     public @Nullable String property(String name) {
         return values.text(name);
@@ -229,7 +231,7 @@ public final class ClusterFile {
                 .toList();
     }
 
-    /** Returns where the file says that the client-service of an id answers HTTP; null if it does not say. */
+    /** Returns the HTTP address of the client-service with the given id; null if the file names none. */
     public @Nullable PeerAddress clientService(int id) {
         return http.get(PropertyNames.uniform(HTTP + NodeType.CLIENT.label() + "-" + id));
     }
@@ -252,7 +254,10 @@ public final class ClusterFile {
         return addresses.layout().learnerNodes().stream().map(this::http).toList();
     }
 
-    /** Returns the same cluster with other members. Where a member has kept its address, this file still says how it is reached. */
+    /**
+     * Returns the same cluster with other members. A member whose UDP address is unchanged keeps the addresses that this file gives
+     * it.
+     */
     public ClusterFile withMembers(Membership members) {
         return members.number() <= 1 ? this : new ClusterFile(MemberSettings.replace(settings, this, members), folder);
     }
@@ -273,15 +278,15 @@ public final class ClusterFile {
         return timing;
     }
 
-    /** What the cluster's log takes over from former ones; null for nothing. */
+    /** What the cluster's log takes over from former logs; null if it takes over nothing. */
     public @Nullable Continuation continuation() {
         return continuation;
     }
 
     /**
-     * Reads {@code paxos.cluster.continues}, an element for each former log.
+     * Reads {@code paxos.cluster.continues}, which has one element for each former log.
      *
-     * @throws ConfigurationException if it is wrong
+     * @throws ConfigurationException if the value is malformed
      */
     public static @Nullable Continuation continuation(PropertyValues values) {
         String text = String.join(",", values.get(CONTINUES));
@@ -293,7 +298,7 @@ public final class ClusterFile {
         }
     }
 
-    /** The settings of a client of the cluster: who belongs to it, its quorums, times and datagrams. */
+    /** Returns the settings for a client of the cluster: the members, the quorums, the timing and the size limits. */
     public ClientSettings clientSettings() {
         ClusterLayout layout = addresses.layout();
         LearnerSettings learner = LearnerSettings.ofClient(layout, quorums)
@@ -305,7 +310,10 @@ public final class ClusterFile {
                 .withValueBytesMax(valueBytesMax());
     }
 
-    /** The largest value to send, in bytes. Where the file has a lower limit, or one that only services can read, proposers judge. */
+    /**
+     * Returns the size of the largest value that a client sends, in bytes. If the file has a limit below the default, or a limit that
+     * only services can read, the client leaves it to the proposers to enforce that limit.
+     */
     private int valueBytesMax() {
         try {
             return (int) Math.max(values.get(VALUE_BYTES_MAX), ProtocolLimits.VALUE_BYTES_USUAL);
@@ -314,7 +322,10 @@ public final class ClusterFile {
         }
     }
 
-    /** The largest datagram to send: as configured, or what the interfaces carry that a client's socket is bound to. */
+    /**
+     * Returns the size of the largest datagram to send. If none is configured, it follows from the MTU of the interfaces that a
+     * client's socket is bound to.
+     */
     public int datagramBytesMax() {
         Integer set = values.find(DATAGRAM_BYTES_MAX);
         return set == null
@@ -333,9 +344,11 @@ public final class ClusterFile {
     }
 
     /**
-     * The address to bind a client's socket to, by number: of the family, or of both, that the nodes are reached by.
+     * Returns the numeric address to bind a client's socket to. It supports the IP version, or both versions, that the nodes'
+     * addresses use.
      *
-     * @throws ConfigurationException if it is one that other hosts reach, there are no keys, and nobody has agreed to that
+     * @throws ConfigurationException if other hosts can reach that address, no keys are configured, and plain text is not explicitly
+     *     allowed
      */
     public String bindAddress() {
         boolean ipv6 = hasIpv6();
@@ -372,10 +385,10 @@ public final class ClusterFile {
     }
 
     /**
-     * How the services of the cluster are called over HTTP: with the token and the certificates of the files that the environment names
-     * ({@link ServiceCalls#TOKEN_FILE}, {@link ServiceCalls#CA_FILE}), or else this file.
+     * Returns the means to call the cluster's services over HTTP. The files with the token and the certificates are those that the
+     * environment names ({@link ServiceCalls#TOKEN_FILE}, {@link ServiceCalls#CA_FILE}), or else those that the cluster file names.
      *
-     * @param token a file of the token that wins over both; null for none
+     * @param token a token file that overrides both the environment and the cluster file; null for none
      * @throws ConfigurationException if a file that is named cannot be used
      */
     public ServiceCalls calls(@Nullable Path token) {
@@ -392,12 +405,12 @@ public final class ClusterFile {
         return text == null || text.isBlank() ? null : seenFromHere(text);
     }
 
-    /** A file that this one names is looked for beside it. */
+    /** Resolves a path that the cluster file names against the directory of the cluster file. */
     private Path seenFromHere(String name) {
         return folder == null ? Path.of(name.strip()) : folder.resolve(name.strip());
     }
 
-    /** What the file says of a property, otherwise what the environment does; null if neither does. */
+    /** Returns the value of a property from the file, or else from the environment; null if neither sets it. */
     private <T> @Nullable T setting(Property<T> property) {
         T written = values.find(property);
         if (written != null) {

@@ -12,22 +12,24 @@ import java.util.Map;
 /**
  * The times that services and clients of a cluster must agree on, {@code paxos.timing.*}.
  *
- * @param heartbeatInterval how often a leader and an acceptor say that they are there
- * @param leaderTimeout after how long without a leader's heartbeat another is elected
- * @param learnerLease how long an acceptor sends to a learner that does not renew
+ * @param heartbeatInterval how often a leader sends a heartbeat and an acceptor sends a beacon
+ * @param leaderTimeout how long a leader may be silent before another leader is elected
+ * @param learnerLease how long an acceptor keeps sending to a learner that does not renew its registration
  */
 public record ClusterTiming(Duration heartbeatInterval, Duration leaderTimeout, Duration learnerLease) {
 
-    /** The times of a cluster that sets none. */
+    /** The default times. */
     public static final ClusterTiming USUAL = of(new PropertyValues(List.of(), false));
 
-    /** Environment variables that start so say the times of a cluster when its file is written, and not later. */
+    /**
+     * The prefix of the environment variables that set a cluster's times. They apply when the cluster file is written, and not later.
+     */
     public static final String ENVIRONMENT = "PAXOS_TIMING_";
 
     /**
      * Reads the times.
      *
-     * @throws ConfigurationException naming the property that is no time above 0
+     * @throws ConfigurationException naming the property whose value is not a time above 0
      */
     public static ClusterTiming of(PropertyValues values) {
         return new ClusterTiming(values.get(HEARTBEAT_INTERVAL), values.get(LEADER_TIMEOUT), values.get(LEARNER_LEASE));
@@ -44,7 +46,7 @@ public record ClusterTiming(Duration heartbeatInterval, Duration leaderTimeout, 
     /**
      * The times that services started from this environment would have.
      *
-     * @throws ConfigurationException naming a variable's property that is no time
+     * @throws ConfigurationException naming the property of a variable whose value is not a time
      */
     public static ClusterTiming ofEnvironment(Map<String, String> variables) {
         List<Setting> settings = new ArrayList<>();

@@ -3,7 +3,7 @@ package io.synod.cluster;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A configuration that cannot be used. Its message is one line for people: which property, which value, what it must be. */
+/** Thrown for a configuration that cannot be used. The message is one line that names the property, its value, and what is allowed. */
 public final class ConfigurationException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -11,9 +11,11 @@ public final class ConfigurationException extends RuntimeException {
     private final String property;
 
     /**
+     * Creates the exception for a wrong or missing value.
+     *
      * @param property the property's name, such as {@code paxos.id}
      * @param value the value that is wrong; null for one that is missing
-     * @param wanted what it must be, or what to do
+     * @param wanted what the value must be, or what to do
      */
     public ConfigurationException(String property, @Nullable Object value, String wanted) {
         this(property, property + (value == null ? " is not set" : " is '" + value + "'") + "; " + wanted);
@@ -24,17 +26,20 @@ public final class ConfigurationException extends RuntimeException {
         this.property = property;
     }
 
-    /** As the constructor, for a property that does not exist. */
+    /** Returns the exception for a property that does not exist. */
     public static ConfigurationException unknown(String property, String where, String wanted) {
         return new ConfigurationException(property, property + " (" + where + ") is not known; " + wanted);
     }
 
-    /** For a text that cannot be read: where, and why. What stands there is not repeated, since it may be a secret. */
+    /**
+     * Returns the exception for a text that cannot be read, which says where and why. It does not quote the text, which may be a
+     * secret.
+     */
     public static ConfigurationException unreadable(String where, String why) {
         return new ConfigurationException(where, where + ": " + why);
     }
 
-    /** The same, with the file that it was found in. */
+    /** Returns a copy whose message begins with the file in which the problem was found. */
     ConfigurationException in(Path file) {
         return new ConfigurationException(property, file + ": " + getMessage());
     }

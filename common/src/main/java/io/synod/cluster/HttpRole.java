@@ -4,11 +4,11 @@ import java.util.Locale;
 
 /** What a bearer token allows over HTTP. Each role may also do what those before it may. */
 public enum HttpRole {
-    /** Reads the log, checkpoints, and what services say of themselves. */
+    /** May read the log, checkpoints, and the status of services. */
     READER,
-    /** Submits values. */
+    /** May also submit values. */
     SUBMITTER,
-    /** Whatever there is: trims, has acceptors rejoin, stores checkpoints, sets log levels. */
+    /** May do everything, such as trim, make acceptors rejoin, store checkpoints and set log levels. */
     OPERATOR;
 
     /** Returns whether this role may do what another may. */
@@ -16,7 +16,7 @@ public enum HttpRole {
         return compareTo(other) >= 0;
     }
 
-    /** As it stands in a configuration. */
+    /** Returns the name of the role as it is written in a configuration. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -57,7 +57,7 @@ public record HttpStreamCalls(ServiceCalls calls, PeerAddress address) implement
         return AppendFindings.read(answer.body());
     }
 
-    /** Returns a status with the detail of its problem, for people. */
+    /** Returns an error message with the HTTP status and the {@code detail} field of the response body. */
     public static String refusal(int status, byte[] body) {
         Matcher detail = DETAIL.matcher(new String(body, StandardCharsets.UTF_8));
         return "it answers " + status + (detail.find() ? ": " + detail.group(1) : "")

@@ -9,22 +9,23 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may do what over HTTP: one entry of {@code paxos.security.tokens}, {@code NAME:ROLE:HASH}. The token itself stands
- * nowhere in a configuration, only its SHA-256, in hexadecimal or Base64.
+ * One entry of {@code paxos.security.tokens}, in the form {@code NAME:ROLE:HASH}, which grants a role to the holder of an HTTP bearer
+ * token. A configuration never contains the token itself, but only its SHA-256, in hexadecimal or Base64.
  *
- * <p>A fast hash is right here. A slow one (bcrypt, Argon2) makes guesses dear where people choose passwords, of which there are
- * few; a token is 32 random bytes, so that not one of 2^256 is found by guessing however fast, and a slow hash would only let strangers
- * keep this service busy. For the same reason there is no salt: no two tokens are alike, and no table of hashes holds any.
+ * <p>A fast hash is the right choice here. A slow hash (bcrypt, Argon2) makes guessing expensive, which matters for passwords because
+ * people choose them from a small set. A token is 32 random bytes, so even the fastest guessing cannot find it among 2^256
+ * possibilities. A slow hash would only let unauthenticated callers keep this service busy. For the same reason there is no salt: no
+ * two tokens are alike, and no precomputed table of hashes contains one.
  *
- * @param name whose it is, as it stands in the audit log
- * @param role what it allows
+ * @param name the owner of the token, as the audit log shows it
+ * @param role what the token allows
  * @param hash the SHA-256 of the token's characters
  */
 public record HttpToken(String name, HttpRole role, byte[] hash) {
 
-    /** 32 bytes as Base64 for URLs without padding: whatever is shorter cannot be a token. */
+    /** The shortest possible token, which is 32 bytes in URL-safe Base64 without padding. */
     public static final int CHARS_MIN = 43;
-    /** What is longer is not looked at. */
+    /** A token that is longer than this is refused without being checked. */
     public static final int CHARS_MAX = 512;
 
     private static final int HASH_BYTES = 32;
@@ -33,9 +34,9 @@ public record HttpToken(String name, HttpRole role, byte[] hash) {
     /**
      * Reads an entry.
      *
-     * @param property where it stands, for the error
-     * @throws ConfigurationException if it is none; the error does not repeat the hash, in whose place a token may stand by
-     *     mistake
+     * @param property the property that holds the entry, for the error message
+     * @throws ConfigurationException if the entry is malformed. The message does not quote the hash, because a user may have put the
+     *     token there by mistake
      */
     public static HttpToken parse(String property, String text) {
         String[] parts = text.strip().split(":", -1);
@@ -93,7 +94,7 @@ public record HttpToken(String name, HttpRole role, byte[] hash) {
         }
     }
 
-    /** The entry as it stands in a configuration, the hash in hexadecimal. */
+    /** Returns the entry as it is written in a configuration, with the hash in hexadecimal. */
     public String entry() {
         return name + ":" + role.label() + ":" + HexFormat.of().formatHex(hash);
     }

@@ -17,10 +17,10 @@ public final class KeyFile {
     private KeyFile() {}
 
     /**
-     * Reads a file.
+     * Reads a key file.
      *
-     * @param named what names the file, such as a property
-     * @throws ConfigurationException saying what is wrong, and nothing of a secret
+     * @param named the property or option that names the file, for the error message
+     * @throws ConfigurationException with a message that says what is wrong and never contains a secret
      */
     public static KeyRing read(String named, Path file) {
         try {
@@ -34,7 +34,7 @@ public final class KeyFile {
         }
     }
 
-    /** What a file with these keys holds: what they are good for, then a key a line. */
+    /** Returns the text of a key file: a comment that says what the keys allow, and then one key per line. */
     public static String text(KeyRing ring) {
         String holder = ring.scope() == KeyScope.CLUSTER
                 ? "# Keys of a Synod cluster, for its nodes only: anyone who has them speaks as any of these.\n"
@@ -44,8 +44,9 @@ public final class KeyFile {
     }
 
     /**
-     * Returns a fingerprint of each key, by which a client finds out whether it has the cluster's keys. It is the beginning of a
-     * hash of the client key, so it is the same for a cluster key and the client key that follows from it, and reveals neither.
+     * Returns a fingerprint of each key, by which a client can check whether it has the cluster's keys. A fingerprint is the beginning
+     * of a hash of the client key. So it is the same for a cluster key and the client key that is derived from it, and reveals neither
+     * key.
      */
     public static List<String> fingerprints(KeyRing ring) {
         return ring.keys().stream()

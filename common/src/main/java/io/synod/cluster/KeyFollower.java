@@ -8,15 +8,15 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks each second whether the file of a node's keys has changed, and has the node seal and open with what is there now. A file that
- * cannot be read, or holds something else, changes nothing. It looks at what the file holds, not at its date: secrets are often
- * mounted as links that are turned.
+ * Checks every second whether a node's key file has changed, and switches the node to the new keys. A file that is unreadable or
+ * malformed changes nothing. The check compares the file's contents and not its modification time, because secrets are often mounted
+ * as symbolic links that are switched to a new target.
  */
 public final class KeyFollower implements AutoCloseable {
 
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
 
-    /** Is told what is found, once each time that it changes; may leave it at that. */
+    /** Is notified once each time the result of the check changes. By default its methods do nothing. */
     public interface Listener {
 
         /** The node uses other keys from now on. */
@@ -34,7 +34,11 @@ public final class KeyFollower implements AutoCloseable {
     private volatile @Nullable KeyRing ring;
     private volatile @Nullable String problem;
 
-    /** @param source null for a node without keys */
+    /**
+     * Creates a follower that is not started.
+     *
+     * @param source where the keys come from; null for a node without keys
+     */
     public KeyFollower(@Nullable KeySource source, Node node, EventLoop loop, Listener listener) {
         this.source = source;
         this.node = node;
@@ -43,7 +47,7 @@ public final class KeyFollower implements AutoCloseable {
         this.ring = source == null ? null : source.ring();
     }
 
-    /** Begins to look, if the keys have a file. */
+    /** Starts the checks, if the keys come from a file. */
     public void start() {
         KeySource followed = source;
         if (followed != null && followed.file() != null) {
@@ -51,7 +55,7 @@ public final class KeyFollower implements AutoCloseable {
         }
     }
 
-    /** The keys in use; null where datagrams are in plain text. Asked by any thread, as is {@link #problem}. */
+    /** Returns the keys in use; null if datagrams are in plain text. Any thread may call this method and {@link #problem}. */
     public @Nullable KeyRing ring() {
         return ring;
     }

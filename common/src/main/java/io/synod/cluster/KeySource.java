@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node has its keys from: a file, which may change while the node runs, or a property, which may not.
+ * The source of a node's keys. It is either a file, which may change while the node runs, or a property, which cannot change.
  *
- * @param file the file; null for the property
- * @param type whom the keys are for
- * @param ring what was there at the start
+ * @param file the key file; null if the keys come from a property
+ * @param type the type of the node that uses the keys
+ * @param ring the keys that were read at the start
  */
 public record KeySource(@Nullable Path file, NodeType type, KeyRing ring) {
 
@@ -24,8 +24,8 @@ public record KeySource(@Nullable Path file, NodeType type, KeyRing ring) {
      *
      * @param keyFile the name of their file; null without one
      * @param keys the keys themselves as text; null for none
-     * @return null if it is given none
-     * @throws ConfigurationException naming the property that is wrong and what it must be, and nothing of a secret
+     * @return null if the node is given no keys
+     * @throws ConfigurationException naming the property that is wrong and what it must be; the message never contains a secret
      */
     public static @Nullable KeySource of(@Nullable String keyFile, @Nullable String keys, NodeType type) {
         if (keyFile == null) {

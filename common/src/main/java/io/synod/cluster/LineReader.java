@@ -19,12 +19,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a stream into lines, in batches: as many lines as are there, without waiting for more than the first. Lines are text as for
- * {@link TextFile}, and are given in UTF-8 without their ends; or else, raw, the bytes between line feeds as they are.
+ * Splits a stream into lines, and returns them in batches. A batch has the lines that are available, so the reader waits only for the
+ * first line. In text mode, the input has an encoding that {@link TextFile} accepts, and lines are returned in UTF-8 without their
+ * line ends. In raw mode, the bytes between line feeds are returned unchanged.
  */
 public final class LineReader {
 
-    /** A line that is not taken; those before it were given. */
+    /** Thrown for a line that is refused. All lines before it have been returned. */
     public static final class RefusedException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -41,23 +42,23 @@ public final class LineReader {
     private final boolean raw;
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
-    /** Lines that are cut and not given yet. */
+    /** Lines that were split off but not returned yet. */
     private final ArrayDeque<Bytes> cut = new ArrayDeque<>();
     private int position;
     private int limit;
     private long lines;
     private boolean started;
     private boolean ended;
-    /** For UTF-16; null for bytes. */
+    /** Decodes the input if it is UTF-16; null if the input is read as bytes. */
     private @Nullable BufferedReader characters;
-    /** Why nothing more is cut. */
+    /** The refusal that stopped the reading; null if there was none. */
     private @Nullable RefusedException refused;
 
     /**
      * Reads lines of a stream.
      *
-     * @param lineBytesMax the longest line that is taken, in bytes
-     * @param raw whether bytes are given as they are
+     * @param lineBytesMax the longest line that is accepted, in bytes
+     * @param raw whether bytes are returned unchanged
      */
     public LineReader(InputStream in, int lineBytesMax, boolean raw) {
         this.in = in;
@@ -66,9 +67,10 @@ public final class LineReader {
     }
 
     /**
-     * Returns the next lines: at least one and at most {@code linesMax}, waiting for the first; none at the end.
+     * Returns the next lines, at least one and at most {@code linesMax}, and waits for the first if necessary. Returns an empty list
+     * at the end of the input.
      *
-     * @throws RefusedException if the next one is too long, or no text; those before it were given
+     * @throws RefusedException if the next line is too long or is not text; all lines before it have been returned
      */
     public List<Bytes> next(int linesMax) throws IOException {
         List<Bytes> batch = new ArrayList<>();
@@ -87,7 +89,7 @@ public final class LineReader {
         return batch;
     }
 
-    /** Returns whether something can be cut without waiting. */
+    /** Returns whether more input can be read without waiting. */
     private boolean hasMore() throws IOException {
         return characters == null ? position < limit : characters.ready();
     }
@@ -115,7 +117,10 @@ public final class LineReader {
         return !ended || !cut.isEmpty();
     }
 
-    /** Looks for a byte-order mark, which may come in parts; no other text begins with a part of one. */
+    /**
+     * Looks for a byte-order mark, which may arrive in several reads. Waiting for its remaining bytes is safe, because no other text
+     * begins with a part of a mark.
+     */
     private void skipMark() throws IOException {
         int first = limit == 0 ? 0 : buffer[0] & 0xFF;
         int length = first == 0xEF ? MARK.length : first >= 0xFE ? 2 : 0;
@@ -163,7 +168,9 @@ public final class LineReader {
         }
     }
 
-    /** The last line needs no end. Where the only one has carriage returns within, they end lines, as on old Macs. */
+    /**
+     * Adds the last line, which needs no line end. If the whole text had no line feed, carriage returns end its lines, as on old Macs.
+     */
     private void endInput() {
         byte[] last = begun.toByteArray();
         boolean only = lines == 0 && !raw;
@@ -183,7 +190,7 @@ public final class LineReader {
         int from = 0;
         int to = line.length;
         if (!raw) {
-            // Files that were joined have a mark at the start of each part.
+            // Concatenated files have a byte-order mark at the start of each part.
             from = Arrays.equals(line, 0, Math.min(to, MARK.length), MARK, 0, MARK.length) ? MARK.length : 0;
             to -= to > from && line[to - 1] == '\r' ? 1 : 0;
             requireText(line);

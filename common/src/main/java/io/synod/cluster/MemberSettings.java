@@ -20,7 +20,7 @@ final class MemberSettings {
 
     private MemberSettings() {}
 
-    /** Returns the settings of a file, with members in the place of those that it names. */
+    /** Returns the settings of a cluster file, with the file's members replaced by the given members. */
     static List<Setting> replace(List<Setting> settings, ClusterFile file, Membership members) {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put(PaxosProperties.QUORUM_PHASE1.name(), Integer.toString(members.quorums().phase1()));

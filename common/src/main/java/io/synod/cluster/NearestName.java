@@ -3,14 +3,17 @@ package io.synod.cluster;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what somebody meant who mistyped a name. */
+/** Finds the name that a user probably meant when they mistyped it. */
 public final class NearestName {
 
     private static final int CHANGES_MAX = 2;
 
     private NearestName() {}
 
-    /** Returns the name that takes the fewest changes, if these are two or a quarter of its letters; null otherwise. */
+    /**
+     * Returns the name with the smallest edit distance from the typed text, or null if even that name is too different. The distance
+     * may be at most two, or a quarter of the typed text's length if that is more.
+     */
     public static @Nullable String among(Collection<String> names, String typed) {
         String best = null;
         int bestDistance = Math.max(CHANGES_MAX, typed.length() / 4) + 1;
@@ -24,7 +27,7 @@ public final class NearestName {
         return best;
     }
 
-    /** How many letters must be put in, left out, changed, or swapped with the next (Damerau, 1964). */
+    /** Returns the edit distance, which counts insertions, deletions, substitutions and swaps of adjacent letters (Damerau, 1964). */
     private static int distance(String a, String b) {
         int[][] changes = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {

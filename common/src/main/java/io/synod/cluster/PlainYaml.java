@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the plain part of YAML that configuration files are made of: nested maps and lists, scalars, quotes and comments. Anything else
- * is refused with its line. Names and values are those that Spring makes of the same text.
+ * Reads the simple subset of YAML that configuration files use: nested maps and lists, scalars, quotes and comments. Anything else is
+ * refused with its line number. The resulting names and values are the same that Spring reads from the text.
  */
 final class PlainYaml {
 
@@ -18,7 +18,7 @@ final class PlainYaml {
     private static final Pattern TRUE = Pattern.compile("(?i)(yes|true|on)");
     private static final Pattern NULL = Pattern.compile("~|null|Null|NULL");
     private static final Pattern WHOLE_NUMBER = Pattern.compile("-?(0|[1-9][0-9]{0,17})");
-    /** What YAML 1.1 takes for a number, and so may spell in another way. */
+    /** Matches the texts that YAML 1.1 reads as numbers, and whose spelling a YAML parser may therefore change. */
     private static final Pattern NUMBER =
             Pattern.compile("[-+]?(0b[01_]+|0x[0-9a-fA-F_]+|[0-9][0-9_]*(:[0-5]?[0-9])+(\\.[0-9_]*)?"
                     + "|[0-9][0-9_]*|[0-9][0-9_]*\\.[0-9_]*([eE][-+]?[0-9]+)?|[0-9][0-9_]*[eE][-+]?[0-9]+"
@@ -58,7 +58,7 @@ final class PlainYaml {
     /**
      * Reads all properties.
      *
-     * @throws ConfigurationException naming a line that is not plain
+     * @throws ConfigurationException naming a line that is outside the supported subset
      */
     static List<Setting> parse(String text) {
         PlainYaml yaml = new PlainYaml(text);
@@ -88,7 +88,7 @@ final class PlainYaml {
         Line first = lines.get(at);
         for (Line line = first; line != null && line.indent == indent; line = next()) {
             if (line.isItem() != first.isItem()) {
-                // A list may stand as far out as the name that it belongs to.
+                // A list may have the same indentation as the key that it belongs to.
                 break;
             }
             at++;
@@ -107,7 +107,7 @@ final class PlainYaml {
     private void item(Line line, String name) {
         String text = line.text.substring(1).stripLeading();
         if (!isQuoted(text) && !text.startsWith("[") && colon(text) >= 0 || text.startsWith("- ")) {
-            // A map or a list that begins behind the dash.
+            // The item is a map or a list that begins on the same line, after the dash.
             lines.set(--at, new Line(line.number, line.indent + line.text.length() - text.length(), text));
             block(lines.get(at).indent, name);
         } else {
@@ -165,7 +165,7 @@ final class PlainYaml {
         settings.add(new Setting(name, value, line.number));
     }
 
-    /** Cuts the inside of brackets at its commas. */
+    /** Splits the contents of a bracketed list at its commas. */
     private static List<String> elements(String text) {
         List<String> elements = new ArrayList<>();
         int start = 0;
@@ -183,7 +183,7 @@ final class PlainYaml {
         return elements;
     }
 
-    /** Returns where the colon stands that ends a name; below 0 if there is none. */
+    /** Returns the index of the colon that ends a name, or a negative number if there is none. */
     private static int colon(String text) {
         int from = isQuoted(text) ? endOfQuotes(text, 0) : 0;
         String name = withoutComment(text);
@@ -208,7 +208,7 @@ final class PlainYaml {
         return text.startsWith("\"") || text.startsWith("'");
     }
 
-    /** Returns where the quotes end that begin at an index; the end of the text if they do not. */
+    /** Returns the index of the quote that closes the quote at {@code from}, or the length of the text if it is not closed. */
     private static int endOfQuotes(String text, int from) {
         char quote = text.charAt(from);
         for (int i = from + 1; i < text.length(); i++) {
@@ -221,7 +221,11 @@ final class PlainYaml {
         return text.length();
     }
 
-    /** @param value whether it is one, and no name: only these are taken for numbers and the like */
+    /**
+     * Reads a scalar.
+     *
+     * @param value whether the scalar is a value and not a name; only values are interpreted as numbers, booleans or null
+     */
     private static String scalar(Line line, String text, boolean value) {
         if (isQuoted(text)) {
             if (endOfQuotes(text, 0) != text.length() - 1 || text.length() == 1) {
@@ -250,7 +254,10 @@ final class PlainYaml {
         return text;
     }
 
-    /** YAML knows {@code yes}, {@code Yes} and {@code YES}, and {@code yEs} as a text. */
+    /**
+     * Returns whether a word is in mixed case. YAML reads {@code yes}, {@code Yes} and {@code YES} as booleans, but {@code yEs} as
+     * text.
+     */
     private static boolean isMixedCase(String text) {
         String rest = text.substring(1);
         return !rest.equals(rest.toLowerCase(Locale.ROOT)) && !text.equals(text.toUpperCase(Locale.ROOT));

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/** The text of {@code .properties} files, as {@link Properties} has them, but that blanks at the end of a line are dropped. */
+/** Reads the text of {@code .properties} files as {@link Properties} does, except that blanks at the end of a line are dropped. */
 public final class PropertiesText {
 
-    /** But not one that a backslash keeps. */
+    /** Matches the blanks at the end of a line, except a blank that a backslash escapes. */
     private static final Pattern BLANKS_AT_END = Pattern.compile("(?<!\\\\)[ \\t\\f]+$", Pattern.MULTILINE);
 
-    /** Says nothing among properties, where a name has its value behind it. */
+    /** Matches a top-level YAML key. Such a line would be meaningless in a properties file, where a value follows each name. */
     private static final Pattern YAML_START = Pattern.compile("^(paxos|synod):[ \\t]*(#.*)?$", Pattern.MULTILINE);
 
     private PropertiesText() {}
@@ -31,7 +31,7 @@ public final class PropertiesText {
     /**
      * Reads all properties.
      *
-     * @throws ConfigurationException naming a line that is none
+     * @throws ConfigurationException naming a line that is malformed
      */
     static List<Setting> parse(String text) {
         List<Setting> settings = new ArrayList<>();
@@ -55,7 +55,7 @@ public final class PropertiesText {
         return settings;
     }
 
-    /** Returns whether the next line belongs to this one: an odd number of backslashes ends it. */
+    /** Returns whether a line continues on the next line, which it does if it ends in an odd number of backslashes. */
     private static boolean continues(CharSequence line) {
         int backslashes = 0;
         while (backslashes < line.length() && line.charAt(line.length() - 1 - backslashes) == '\\') {

@@ -10,9 +10,11 @@ import java.util.TreeMap;
  */
 public final class PropertyNames {
 
-    /** By {@link #uniform}. */
+    /** The property names, keyed by their {@link #uniform} form. */
     private static final Map<String, String> KNOWN = new TreeMap<>();
-    /** The same by letters and digits only: in the environment dots and dashes look alike. */
+    /**
+     * The property names, keyed by only their letters and digits, because environment variables do not distinguish dots from dashes.
+     */
     private static final Map<String, String> KNOWN_VARIABLES = new TreeMap<>();
 
     static {
@@ -29,7 +31,7 @@ public final class PropertyNames {
         return List.copyOf(KNOWN.values());
     }
 
-    /** Returns whether there is a property of a name; an index at its end is one of a list. */
+    /** Returns whether a property with this name exists. A list index at the end of the name is ignored. */
     public static boolean isKnown(String name) {
         return KNOWN.containsKey(uniform(withoutIndex(name)));
     }
@@ -40,9 +42,9 @@ public final class PropertyNames {
     }
 
     /**
-     * Returns what to say of a name that no property has.
+     * Returns the exception for an unknown property name. It suggests a similar name if there is one.
      *
-     * @param where it stands
+     * @param where where the name was found
      */
     public static ConfigurationException unknown(String name, String where) {
         String near = NearestName.among(KNOWN_VARIABLES.keySet(), letters(withoutIndex(name)));
@@ -51,7 +53,10 @@ public final class PropertyNames {
                 : "did you mean " + KNOWN_VARIABLES.get(near) + "?");
     }
 
-    /** Returns a name as all its spellings have it: the letters and digits of each part in lower case, and indexes. */
+    /**
+     * Returns the form that all spellings of a name share. It has only the letters and digits in lower case, the dots, and the
+     * indexes.
+     */
     static String uniform(String name) {
         return keep(name, ".[]");
     }
@@ -65,7 +70,10 @@ public final class PropertyNames {
         return keep(name, "");
     }
 
-    /** Keeps the letters and digits of ASCII, and some signs. A start asks for this hundreds of times, too often for a pattern. */
+    /**
+     * Keeps only ASCII letters, digits and the given signs, in lower case. It uses no regular expression, because it is called
+     * hundreds of times during startup.
+     */
     private static String keep(String name, String signs) {
         StringBuilder kept = new StringBuilder(name.length());
         for (int i = 0; i < name.length(); i++) {

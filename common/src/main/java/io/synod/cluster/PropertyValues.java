@@ -18,7 +18,11 @@ public final class PropertyValues {
     private final Map<String, Setting> settings = new LinkedHashMap<>();
     private final boolean refusesPlaceholders;
 
-    /** @param refusesPlaceholders whether a value with <code>${...}</code> is refused, because nobody has filled it in */
+    /**
+     * Creates the values from the settings that were read.
+     *
+     * @param refusesPlaceholders whether a value with <code>${...}</code> is refused, because the placeholder was not filled in
+     */
     PropertyValues(Collection<Setting> read, boolean refusesPlaceholders) {
         read.forEach(setting -> settings.put(PropertyNames.uniform(setting.name()), setting));
         this.refusesPlaceholders = refusesPlaceholders;
@@ -27,7 +31,7 @@ public final class PropertyValues {
     /**
      * Takes properties by their names. An element of a list has an index, as in {@code paxos.cluster.replicas[0]}.
      *
-     * @throws ConfigurationException if a name is that of no property
+     * @throws ConfigurationException if a name is not that of a known property
      */
     public static PropertyValues of(Map<String, String> properties) {
         List<Setting> settings = new ArrayList<>();
@@ -40,7 +44,10 @@ public final class PropertyValues {
         return new PropertyValues(settings, false);
     }
 
-    /** Returns these values with others in the place of some. A list that is given as one text replaces all of its elements. */
+    /**
+     * Returns a copy in which the given properties override these values. A list that is given as one text replaces all of its
+     * elements.
+     */
     public PropertyValues with(Map<String, String> others) {
         List<Setting> all = new ArrayList<>(settings.values());
         all.addAll(of(others).settings.values());
@@ -60,7 +67,7 @@ public final class PropertyValues {
     }
 
     /**
-     * Returns the value that is set; null if none is. A blank counts as not set, except for a text.
+     * Returns the value that is set, or null if none is. A blank value counts as not set, unless the property is of type text.
      *
      * @throws ConfigurationException if the value is wrong
      */

@@ -2,17 +2,20 @@ package io.synod.cluster;
 
 import java.time.Duration;
 
-/** Bounds of properties and options: what lies outside is refused in one line with its name, its value and the bounds. */
+/**
+ * Checks the ranges of properties and options. A value out of range is refused with one line that gives the name, the value and the
+ * range.
+ */
 public final class Ranges {
 
     private Ranges() {}
 
-    /** Returns a value that must lie between two others. */
+    /** Returns {@code value} after checking that it lies between {@code min} and {@code max}, inclusive. */
     public static int within(String name, int value, int min, int max) {
         return (int) within(name, (long) value, min, max);
     }
 
-    /** As above. */
+    /** Returns {@code value} after checking that it lies between {@code min} and {@code max}, inclusive. */
     public static long within(String name, long value, long min, long max) {
         if (value < min || value > max) {
             throw new ConfigurationException(name, value, between(min, max));
@@ -28,7 +31,7 @@ public final class Ranges {
         return value;
     }
 
-    /** Returns a value that must not be below another. */
+    /** Returns {@code value} after checking that it is at least {@code min}. */
     public static long atLeast(String name, long value, long min) {
         if (value < min) {
             throw new ConfigurationException(name, value, "must be " + min + " or more");
@@ -36,7 +39,7 @@ public final class Ranges {
         return value;
     }
 
-    /** Returns a time that must be above 0. */
+    /** Returns {@code value} after checking that it is above 0. */
     public static Duration positive(String name, Duration value) {
         if (value.isNegative() || value.isZero()) {
             throw new ConfigurationException(name, value.toMillis() + "ms", "must be a time above 0, such as 50ms");
@@ -44,7 +47,7 @@ public final class Ranges {
         return value;
     }
 
-    /** What a value between two others must be, in words. */
+    /** Returns the part of an error message that states the allowed range. */
     public static String between(long min, long max) {
         return min == max ? "must be " + min : "must be between " + min + " and " + max;
     }

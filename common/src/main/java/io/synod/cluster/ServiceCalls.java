@@ -25,8 +25,8 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How services are called over HTTP, by each other, by commands and by applications: with the token of a file, and over TLS where it is
- * said whom to trust. The file is read for each call, so that the token may change. Thread-safe.
+ * Makes HTTP calls to services, for other services, commands and applications. A call carries the token from a file, and uses TLS if
+ * certificates to trust are configured. The token file is read for each call, so that the token may change. Thread-safe.
  */
 public final class ServiceCalls {
 
@@ -40,7 +40,7 @@ public final class ServiceCalls {
     private static final String ACCEPTED = "application/json, application/problem+json";
 
     /**
-     * What came back.
+     * The response to a call.
      *
      * @param status the HTTP status
      * @param body empty if there is none
@@ -49,13 +49,18 @@ public final class ServiceCalls {
 
     private final @Nullable Path tokenFile;
     private final @Nullable SSLContext tls;
-    /** The JDK uses a connection again only for a call with the very same factory, and a context makes a new one each time. */
+    /**
+     * The factory is kept because the JDK reuses a connection only for a call with the same factory object, and a context returns a
+     * new factory each time.
+     */
     private final @Nullable SSLSocketFactory sockets;
     private @Nullable HttpClient client;
 
     /**
-     * @param tokenFile where the token is; null for none
-     * @param tls whom to trust; null for no TLS
+     * Creates the calls from a token file and a TLS context.
+     *
+     * @param tokenFile the file with the token; null for no token
+     * @param tls the context with the certificates to trust; null for no TLS
      */
     public ServiceCalls(@Nullable Path tokenFile, @Nullable SSLContext tls) {
         this.tokenFile = tokenFile;
@@ -63,17 +68,17 @@ public final class ServiceCalls {
         this.sockets = tls == null ? null : tls.getSocketFactory();
     }
 
-    /** Without a token and without TLS. */
+    /** Returns calls that use neither a token nor TLS. */
     public static ServiceCalls plain() {
         return new ServiceCalls(null, null);
     }
 
     /**
-     * With files, which must be there.
+     * Returns calls that use the given files, which must exist.
      *
-     * @param tokenFile where the token is; null for none
-     * @param caFile where the certificates of the authorities to trust are, as PEM; null for no TLS
-     * @throws ConfigurationException if one cannot be used
+     * @param tokenFile the file with the token; null for no token
+     * @param caFile the PEM file with the certificates of the authorities to trust; null for no TLS
+     * @throws ConfigurationException if one of the files cannot be used
      */
     public static ServiceCalls of(@Nullable Path tokenFile, @Nullable Path caFile) {
         if (tokenFile != null) {
@@ -125,18 +130,18 @@ public final class ServiceCalls {
         return token;
     }
 
-    /** How the services' URLs begin: {@code http} or {@code https}. */
+    /** Returns the scheme of the services' URLs: {@code http} or {@code https}. */
     public String scheme() {
         return tls == null ? "http" : "https";
     }
 
-    /** How the URLs of their WebSockets begin. */
+    /** Returns the scheme of the services' WebSocket URLs. */
     public String socketScheme() {
         return tls == null ? "ws" : "wss";
     }
 
     /**
-     * What goes into the header {@code Authorization}; null for nothing.
+     * Returns the value of the {@code Authorization} header; null if there is no token.
      *
      * @throws IOException if the token cannot be read
      */
@@ -154,7 +159,7 @@ public final class ServiceCalls {
         return authorization == null ? request : request.header("Authorization", authorization);
     }
 
-    /** The client for many calls at a time, and for WebSockets. It is made when it is first asked for, since that takes long. */
+    /** Returns the HTTP client for concurrent calls and for WebSockets. It is created on first use, because creating it is slow. */
     public synchronized HttpClient client() {
         HttpClient made = client;
         if (made == null) {
@@ -184,7 +189,7 @@ public final class ServiceCalls {
     }
 
     /**
-     * Adds token and trust to a connection that is not open yet.
+     * Adds the token and the trusted certificates to a connection that is not open yet.
      *
      * @throws IOException if the token cannot be read
      */
@@ -209,10 +214,10 @@ public final class ServiceCalls {
     }
 
     /**
-     * Gets a path of a service into a new file.
+     * Downloads a path of a service into a new file.
      *
-     * @param wait for how long nothing may come
-     * @throws IOException if there is no answer, another than 200, or one that ends early
+     * @param wait the read timeout
+     * @throws IOException if there is no response, its status is not 200, or it ends early
      */
     public void download(PeerAddress service, String path, Path file, Duration wait) throws IOException {
         HttpURLConnection connection = open(service, path, wait);
@@ -225,12 +230,12 @@ public final class ServiceCalls {
     }
 
     /**
-     * Gets a path of a service, or posts JSON to it.
+     * Sends a GET request to a path of a service, or a POST request with JSON.
      *
-     * @param service where it answers over HTTP
-     * @param json what to post; null to get
+     * @param service the HTTP address of the service
+     * @param json the body to post; null for a GET request
      * @param wait how long to wait for the answer
-     * @throws IOException if there is none
+     * @throws IOException if there is no answer
      */
     public Answer call(PeerAddress service, String path, @Nullable String json, Duration wait) throws IOException {
         HttpURLConnection connection = open(service, path, wait);
@@ -250,10 +255,10 @@ public final class ServiceCalls {
     }
 
     /**
-     * Puts a file to a path of a service.
+     * Uploads a file to a path of a service, by a PUT request.
      *
      * @param wait how long to wait for the answer
-     * @throws IOException if there is none
+     * @throws IOException if there is no answer
      */
     public Answer upload(PeerAddress service, String path, Path file, Duration wait) throws IOException {
         HttpURLConnection connection = open(service, path, wait);

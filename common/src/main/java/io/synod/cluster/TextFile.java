@@ -14,21 +14,24 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Text as people and their editors save it: UTF-8 with or without a byte-order mark, or UTF-16 with one, and any line ends. Another
- * encoding is refused, with its line, rather than misread; in a remark it does no harm.
+ * Reads text files as editors save them: in UTF-8 with or without a byte-order mark, or in UTF-16 with a mark, and with any line ends.
+ * Text in another encoding is refused with its line number, so that it is not misread. Only inside a comment is it tolerated.
  */
 public final class TextFile {
 
-    /** Where a {@code #} begins a remark. */
+    /** Says where a {@code #} begins a comment. */
     public enum Remarks {
-        /** At the start of a line, blanks aside. */
+        /** Only at the start of a line, after any blanks. */
         OF_WHOLE_LINES,
         /** Anywhere. */
         ANYWHERE
     }
 
     private static final char MARK = '\uFEFF';
-    /** Blanks of web pages and word processors, where a line begins or ends and where a value does. */
+    /**
+     * Matches the non-breaking and zero-width spaces that web pages and word processors insert, at the start or end of a line or
+     * value.
+     */
     private static final Pattern ODD_BLANKS = Pattern.compile(
             "(?:^|(?<=[:=]))[ \\t]*[\\u00A0\\u2007\\u202F\\u200B][ \\u00A0\\u2007\\u202F\\u200B]*"
                     + "|[\\u00A0\\u2007\\u202F\\u200B][ \\u00A0\\u2007\\u202F\\u200B]*$",
@@ -39,8 +42,8 @@ public final class TextFile {
     /**
      * Reads a file.
      *
-     * @param bytesMax a longer one is refused
-     * @return its text, without a mark, with a line feed at the end of each line, and with plain blanks around values
+     * @param bytesMax the size limit; a longer file is refused
+     * @return the file's text without a byte-order mark, with line feeds as line ends, and with ordinary spaces around values
      * @throws IOException if it cannot be read, or is in another encoding
      */
     public static String read(Path file, int bytesMax, Remarks remarks) throws IOException {
@@ -59,7 +62,7 @@ public final class TextFile {
         String text = marked == null
                 ? decode(StandardCharsets.UTF_8, bytes, 0, remarks)
                 : decode(marked, bytes, String.valueOf(MARK).getBytes(marked).length, remarks);
-        // Files that were joined have a mark at the start of each part.
+        // Concatenated files have a byte-order mark at the start of each part.
         String lines = text.replace("\r\n", "\n").replace('\r', '\n').replace("\n" + MARK, "\n");
         int zero = lines.indexOf('\0');
         if (zero >= 0) {
@@ -106,14 +109,14 @@ public final class TextFile {
         return out.flip().toString();
     }
 
-    /** What to say of a line that is not in an encoding. */
+    /** Returns the error message for a line that is not in the expected encoding. */
     static String notIn(Charset charset, long line) {
         return "line " + line + " is not in " + charset
                 + (charset.equals(StandardCharsets.UTF_8) ? " but in another encoding, such as Windows-1252" : "")
                 + "; save it as UTF-8";
     }
 
-    /** Returns whether what comes next stands in a remark. */
+    /** Returns whether the next character to be decoded is inside a comment. */
     private static boolean isInRemark(CharBuffer text, Remarks remarks) {
         int start = text.position();
         while (start > 0 && text.get(start - 1) != '\n' && text.get(start - 1) != '\r') {

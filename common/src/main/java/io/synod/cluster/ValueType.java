@@ -144,7 +144,10 @@ public sealed interface ValueType<T> {
         }
     }
 
-    /** A limit of another kind, or the word {@code unlimited}, which stands for a value that is never reached. */
+    /**
+     * A limit that is either a value of the type {@code limited} or the word {@code unlimited}. That word stands for a value that is
+     * never reached.
+     */
     record Limit<T>(ValueType<T> limited, T unlimited) implements ValueType<T> {
         @Override
         public T parse(String name, String text) {
@@ -152,11 +155,11 @@ public sealed interface ValueType<T> {
         }
     }
 
-    /** YAML hands over {@code 1e6} as {@code 1000000.0}, so a number may have a fraction that is zero. */
+    /** Parses a whole number. It may have a fraction of zero, because YAML turns {@code 1e6} into {@code 1000000.0}. */
     private static long whole(String name, String text) {
         String digits = text.replaceAll("\\s", "");
         try {
-            // Loading BigDecimal would be a twentieth of an embedded node's start.
+            // Plain numbers avoid BigDecimal, because loading that class would take a twentieth of an embedded node's startup time.
             return digits.matches("[0-9]{1,18}") ? Long.parseLong(digits)
                     : digits.matches("-?(0[xX]|#).*") ? Long.decode(digits) : new BigDecimal(digits).longValueExact();
         } catch (NumberFormatException | ArithmeticException ignored) {

@@ -12,6 +12,6 @@ public enum Verbosity {
     /** The service also logs warnings and changes of its state. */
     INFO,
 
-    /** The service also logs what it does now and then, but never a line for each message. */
+    /** The service also logs occasional details of its work, but never a line for each message. */
     DEBUG
 }

@@ -1,6 +1,6 @@
 /**
- * How a cluster is described and reached, for those who stand outside of it or start a part of it: its configuration, keys and tokens
- * as files have them. Above all else in this module.
+ * Describes a cluster and how to reach it, for programs that use a cluster or start one of its nodes. The package reads the files of
+ * configuration, keys and tokens. Within this module, only the package {@code health} depends on it.
  */
 @NullMarked
 package io.synod.cluster;
