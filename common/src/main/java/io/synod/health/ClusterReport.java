@@ -23,8 +23,8 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
     }
 
     /**
-     * Returns the service that leads; null if none does. After a pause two may say so for a moment, and then the one
-     * that was elected last counts.
+     * Returns the service that leads; null if none does. After a process was paused, two services may briefly both claim to lead, and
+     * then the one that was elected last counts.
      */
     public @Nullable ServiceReport leader() {
         return services.stream().filter(ServiceReport::isLeader).max(Comparator.comparingLong(ServiceReport::round))
@@ -63,25 +63,25 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
      */
     public boolean isQuorumLost() {
         long intact = with(RoleType.ACCEPTOR).stream().filter(acceptor -> !acceptor.hasLostData()).count();
-        // A leader needs no promises from the present members, so it can still replace one.
+        // An established leader needs no new promises from the present members, so a phase-2 quorum is enough to replace an acceptor.
         return intact < (leader() == null ? neededToGoOn() : quorums.phase2());
     }
 
-    /** Returns how many acceptors with their data it takes to elect a leader, to decide, and to bring another back. */
+    /** Returns how many acceptors with intact data are needed to elect a leader, to decide, and to bring another acceptor back. */
     public int neededToGoOn() {
         return Math.max(quorums.phase1(), quorums.phase2());
     }
 
     /**
-     * Returns how many instances a service's learner lacks of the highest that any service knows to be decided; -1
-     * without a learner that follows the log.
+     * Returns how many instances a service's learner is behind the highest instance that any service knows to be decided. Returns -1
+     * if the service has no learner that follows the log.
      */
     public long lag(ServiceReport service) {
         long decided = services.stream().mapToLong(ServiceReport::highestDecided).max().orElse(0);
         return service.delivered() < 0 ? -1 : Math.max(0, decided - service.delivered());
     }
 
-    /** Returns whether a service is a learner that lacks so many instances that the verdict says so. */
+    /** Returns whether a service is a learner that lags far enough for the verdict to report it. */
     public boolean isBehind(ServiceReport service) {
         return service.hosts(RoleType.LEARNER) && lag(service) > LAG_INSTANCES_MAX;
     }

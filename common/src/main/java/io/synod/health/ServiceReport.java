@@ -9,14 +9,14 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one service says of its health, or why it says nothing. Only this class knows which fields of a view bear on
+ * The health that one service reports, or the reason why it reports nothing. Only this class knows which fields of a view matter for
  * health. Any thread may use a report.
  *
- * @param name how sentences call the service, such as {@code acceptor-0}
+ * @param name the name of the service in messages, such as {@code acceptor-0}
  * @param type the type of its node
  * @param id its id; -1 if the observer knows none
  * @param presence what the observer sees of its process
- * @param absence why it says nothing, as the rest of a sentence such as "is down"; null if it answers
+ * @param absence why the service does not answer, as the rest of a sentence such as "is down"; null if it answers
  * @param ready whether its readiness probe is up
  * @param view its answer; {@link ServiceView#NONE} if it gave none
  */
@@ -27,13 +27,15 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
     public enum Presence {
         /** The launcher has started the process, and it runs. */
         RUNNING,
-        /** The launcher looks after the process, and it does not run. */
+        /** The launcher manages the process, but the process does not run. */
         DOWN,
         /** The observer can reach the service only over HTTP. */
         UNSEEN
     }
 
-    /** A consumer is late with so many values before it, or with this share of the retention. */
+    /**
+     * A consumer counts as late if this many values are waiting for it, or if they take up the following percentage of the retention.
+     */
     private static final long CONSUMER_VALUES_MAX = 100_000;
 
     private static final int CONSUMER_PERCENT_MAX = 50;
@@ -138,7 +140,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return status().equals("VOTING");
     }
 
-    /** Returns why an acceptor that does not vote does not, as the rest of a sentence that begins with its name. */
+    /** Returns why the acceptor does not vote, as the rest of a sentence that begins with its name. */
     public String whyNoVotes() {
         if (status().isEmpty()) {
             return absence == null ? "" : absence;
@@ -156,7 +158,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return isOutAt("NONE");
     }
 
-    /** Returns whether the acceptor has lost what it knew, and is not back yet. */
+    /** Returns whether the acceptor has lost its store and has not finished rejoining. */
     public boolean hasLostData() {
         return status().equals("REJOINING") || isOutAt("ASKING");
     }
@@ -167,7 +169,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
                 || view.text(ACCEPTOR + "rejoin/stage").equals(stage));
     }
 
-    /** Returns whether the acceptor votes again when it is told to rejoin. */
+    /** Returns whether a rejoin command would make the acceptor vote again. */
     public boolean mayRejoin() {
         return List.of("REJOIN", "ADD").contains(view.text(ACCEPTOR + "rejoin/remedy"));
     }
@@ -186,7 +188,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return view.text(learner("detail"));
     }
 
-    /** Returns why the learner takes no instances from acceptors; empty if it does, or says nothing. */
+    /** Returns why the learner takes no instances from acceptors; empty if it takes them, or if the service reports no state. */
     String whyStopped() {
         String state = view.text(learner("state"));
         return state.isEmpty() || LEARNER_RUNS.contains(state) ? "" : inWords(state) + ": " + learnerDetail();
@@ -197,7 +199,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return !whyStopped().isEmpty() && !view.text(learner("state")).equals("CATCHING_UP");
     }
 
-    /** Returns whether the service is a client that has left for want of work. What its learner knows is then stale. */
+    /** Returns whether the service is a client that has deregistered because it was idle. The state of its learner is then stale. */
     public boolean isAway() {
         return view.flag("/roles/client/away");
     }
@@ -231,7 +233,10 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return "";
     }
 
-    /** Returns a consumer's name in quotes. Only a client that breaks the limits can give one a control character, which must not steer a terminal. */
+    /**
+     * Returns a consumer's name in quotes, with control characters replaced so that they cannot affect a terminal. Only a client that
+     * ignores the rules for names can create a name with such characters.
+     */
     public static String quoted(String consumer) {
         return "'" + consumer.replaceAll("\\p{Cc}", "?") + "'";
     }

@@ -1,13 +1,13 @@
 package io.synod.health;
 
 /**
- * A service's answer to {@code GET /actuator/paxos}. The caller brings the JSON parser, since this module has none. A
- * service of an earlier build lacks some fields, so a missing field is no error.
+ * A service's answer to {@code GET /actuator/paxos}. The caller supplies the JSON parser, because this module has none. A service of
+ * an earlier build lacks some fields, so a missing field is not an error.
  */
 @FunctionalInterface
 public interface ServiceView {
 
-    /** The view of a service that gave none. */
+    /** The view of a service that did not answer. */
     ServiceView NONE = pointer -> "";
 
     /**

@@ -22,8 +22,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks services over HTTP for their views and whether they are ready. All are asked side by side, so that several
- * silent services cost the time of one. Thread-safe.
+ * Asks services over HTTP for their views and whether they are ready. All services are asked in parallel, so that several silent
+ * services cost no more time than one. Thread-safe.
  *
  * @param <V> the JSON tree of the caller's parser
  */
@@ -43,7 +43,7 @@ public final class Survey<V> {
      */
     public record Answer<V>(@Nullable V view, @Nullable String problem, int status, boolean ready, long nanos) {
 
-        /** Returns whether the service wants a token, or another one. */
+        /** Returns whether the service refused the call because the token is missing or not sufficient. */
         public boolean wantsToken() {
             return status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN;
         }
@@ -56,10 +56,12 @@ public final class Survey<V> {
     private final Function<byte[], V> parser;
 
     /**
-     * @param tokenSetting the setting that names the token file, for the problem that the file cannot be read
+     * Creates a survey.
+     *
+     * @param tokenSetting the name of the setting for the token file, which is reported if that file cannot be read
      * @param wait how long a service may be silent; a survey ends after three times as long in any case
-     * @param bytesMax how long an answer may be
-     * @param parser reads JSON, and throws an unchecked exception at anything else
+     * @param bytesMax the size limit of an answer, in bytes
+     * @param parser parses JSON, and throws an unchecked exception for any other input
      */
     public Survey(ServiceCalls calls, String tokenSetting, Duration wait, int bytesMax, Function<byte[], V> parser) {
         this.calls = calls;
@@ -82,7 +84,7 @@ public final class Survey<V> {
             return threads.invokeAll(questions, 3 * wait.toNanos(), TimeUnit.NANOSECONDS).stream().map(this::read)
                     .toList();
         } finally {
-            // Closing would wait for a thread that looks up a host name, which no interrupt ends.
+            // close() would wait for a thread that is resolving a host name, and such a thread cannot be interrupted.
             threads.shutdownNow();
         }
     }
@@ -108,7 +110,7 @@ public final class Survey<V> {
         return new Answer<>(view.view(), view.problem(), view.status(), ready, view.nanos());
     }
 
-    /** Uses no {@code HttpClient}, because making one would be a large part of a short command's time. */
+    /** Sends a GET request. It avoids {@code HttpClient}, because creating one would take a large part of a short command's time. */
     private Answer<byte[]> get(PeerAddress service, String path) {
         try {
             HttpURLConnection connection =

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a cluster is, in words: the worst that is true of it, and what to do about that.
+ * The health of a cluster in words: its worst problem, if it has any, and what to do about it.
  *
  * @param level how bad it is
  * @param title the finding in a few words, with a full stop
@@ -40,7 +40,7 @@ public record Verdict(Level level, String title, String text) {
     /**
      * Judges a cluster. The verdict depends on the arguments alone, so any thread may call this method.
      *
-     * @param before an earlier report, since which refused submissions are counted; null if there is no recent one
+     * @param before an earlier report, from which on refused submissions are counted; null if there is no recent report
      */
     public static Verdict of(ClusterReport now, @Nullable ClusterReport before) {
         ServiceReport leader = now.leader();
@@ -132,7 +132,7 @@ public record Verdict(Level level, String title, String text) {
                 : absence(learner) + ": bring it back, or trim without it") + "." + advice(now);
     }
 
-    /** Says how a leader that has room at its acceptors is overloaded; null if it is not. */
+    /** Describes how a leader is overloaded although its acceptors have room; null if it is not overloaded. */
     private static @Nullable String overload(ServiceReport leader, @Nullable ClusterReport before) {
         ServiceReport earlier = before == null ? null : before.leader();
         long rejected = earlier != null && earlier.name().equals(leader.name())
@@ -199,7 +199,7 @@ public record Verdict(Level level, String title, String text) {
         return services.stream().map(ServiceReport::name).collect(Collectors.joining(", "));
     }
 
-    /** Names each service, followed by some words about it. */
+    /** Lists the services, each as its name followed by the text that {@code words} gives for it. */
     private static String list(List<ServiceReport> services, Function<ServiceReport, String> words) {
         return services.stream().map(service -> (service.name() + " " + words.apply(service)).strip())
                 .collect(Collectors.joining("; "));
