@@ -8,8 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values, conditions and moves of consumers, of which all take effect at one place of the log or none. Immutable: each method returns
- * another append. Its bounds are checked when it is {@linkplain Log#append(Append) appended}.
+ * An atomic append, which consists of values, conditions and moves of consumers. Either all its parts take effect at
+ * one place in the log, or none does. An instance is immutable, so each method returns a new append. The limits on an
+ * append are checked when it is {@linkplain Log#append(Append) appended}.
  *
  * <pre>{@code
  * log.append(Append.of(cancelled).to("booking-17", "show-3").ifUnchanged(history)).join();
@@ -52,15 +53,16 @@ public final class Append<T> {
         return longer;
     }
 
-    /** Adds a value; an append has at most 1,000. */
+    /** Adds a value. An append can have at most 1,000 values. */
     public Append<T> and(T value) {
         return new Append<>(plus(values, new Value<>(value, Labels.NONE)), conditions, moves, key);
     }
 
     /**
-     * Has the last value belong to streams, at most 8.
+     * Assigns the most recently added value to streams. A value can belong to at most 8 streams.
      *
-     * @param streams names of 1 to 255 bytes of UTF-8, without control characters, that do not end in an asterisk
+     * @param streams the names of the streams. Each name has 1 to 255 bytes of UTF-8, has no control characters, and
+     *     does not end in an asterisk
      * @throws IllegalStateException if the append has no value
      */
     public Append<T> to(String... streams) {
@@ -70,7 +72,8 @@ public final class Append<T> {
     }
 
     /**
-     * Gives the last value a header. The names and texts of its headers have at most 4,096 bytes of UTF-8 together.
+     * Adds a header to the most recently added value. The names and texts of a value's headers can have at most 4,096
+     * bytes of UTF-8 in total.
      *
      * @throws IllegalStateException if the append has no value
      */
@@ -92,7 +95,10 @@ public final class Append<T> {
                 moves, key);
     }
 
-    /** Adds the condition that the streams of a history have got no value since it was read. It must have been read by names, not by a prefix. */
+    /**
+     * Adds the condition that the streams of a history have received no value since the history was read. The history
+     * must have been read by the full names of its streams, not by a prefix.
+     */
     public Append<T> ifUnchanged(History<?> history) {
         if (history.streams().isEmpty()) {
             throw new IllegalArgumentException(
@@ -105,24 +111,28 @@ public final class Append<T> {
         return append;
     }
 
-    /** Adds the condition that a stream has no value at or after a position; an append has at most 100. The stream need not be one that it writes. */
+    /**
+     * Adds the condition that a stream has no value at or after a position. The append does not have to write to that
+     * stream. An append can have at most 100 conditions.
+     */
     public Append<T> ifUnchanged(String stream, Position since) {
         return new Append<>(values, plus(conditions, new Condition(stream, since)), moves, key);
     }
 
     /**
-     * Adds the move of a consumer, which is also the condition that the consumer is where the move begins; an append has at most 16.
+     * Adds a move of a consumer from one position to another. The move is also a condition: the append fails unless the
+     * consumer is at {@code from}. An append can have at most 16 moves.
      *
-     * @param from null if the consumer does not exist yet
-     * @param to null to delete the consumer
+     * @param from the consumer's current position, or null if the consumer does not exist yet
+     * @param to the consumer's new position, or null to delete the consumer
      */
     public Append<T> moving(String consumer, @Nullable Position from, @Nullable Position to) {
         return new Append<>(values, conditions, plus(moves, new Move(consumer, from, to)), key);
     }
 
     /**
-     * Gives the append an idempotency key, as {@link Log#append(Object, String)} has it. A repeat of an append that held gets the first
-     * position, whatever its conditions say by then.
+     * Gives the append an idempotency key, which works as in {@link Log#append(Object, String)}. If you repeat an
+     * append that has succeeded, the repeat returns the original position, even if the conditions no longer hold.
      */
     public Append<T> withKey(String idempotencyKey) {
         return new Append<>(values, conditions, moves, idempotencyKey);

@@ -2,10 +2,10 @@ package io.synod;
 
 import java.nio.charset.StandardCharsets;
 
-/** How values of the application become bytes and back. Used by several threads at once. */
+/** Converts the application's values to bytes and back. Several threads may call a codec at the same time. */
 public interface Codec<T> {
 
-    /** Bytes as they are. */
+    /** The codec that stores byte arrays unchanged. */
     Codec<byte[]> BYTES = new Codec<>() {
         @Override
         public byte[] encode(byte[] value) {
@@ -18,7 +18,7 @@ public interface Codec<T> {
         }
     };
 
-    /** Text in UTF-8. */
+    /** The codec that stores strings as UTF-8. */
     Codec<String> TEXT = new Codec<>() {
         @Override
         public byte[] encode(String value) {
@@ -31,9 +31,9 @@ public interface Codec<T> {
         }
     };
 
-    /** Returns the bytes of a value, which nobody changes afterwards. */
+    /** Returns the bytes of a value. The returned array must not be changed afterwards. */
     byte[] encode(T value);
 
-    /** Returns the value of these bytes, which belong to the codec from now on. */
+    /** Returns the value that the bytes encode. The codec owns the array from now on, and may keep or change it. */
     T decode(byte[] bytes);
 }

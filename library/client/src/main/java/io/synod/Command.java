@@ -7,15 +7,23 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A method of a replicated interface that changes the state. Each call is a value of the log, and every copy runs it once, in the same order,
- * so it must depend on its arguments, the state and {@link CommandContext} alone: no clock, no random numbers, no order of a {@code HashMap}. What it
- * throws is its result, and what it has changed until then stays. The log keeps the name and the types of the parameters, which cannot change.
+ * Marks a method of a replicated object's interface that changes the state. Each call is stored in the log, and every
+ * copy runs each call once, in the same order.
+ *
+ * <p>A command must therefore depend only on its arguments, the state and {@link CommandContext}. It must not read a
+ * clock, draw random numbers or rely on the order of a {@code HashMap}. If a command throws, the exception is its
+ * result, and the changes that it made before throwing remain.
+ *
+ * <p>The log stores the command's name and the types of its parameters, so neither can change later.
  */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Command {
 
-    /** The name in the log, to be set to the old one where a method is renamed; by default the method's. */
+    /**
+     * The command's name in the log, which is the method's name by default. When you rename the method, set this to the
+     * old name.
+     */
     String value() default "";
 }

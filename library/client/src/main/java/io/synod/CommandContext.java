@@ -7,8 +7,9 @@ import java.time.Instant;
 import java.util.function.Consumer;
 
 /**
- * What the code of a replicated object may ask and do beside its arguments. Every copy gets the same answers at the same command.
- * Each method throws {@link IllegalStateException} on a thread on which no copy runs that code.
+ * Gives the code of a replicated object the time, timers, events and the active version. For the same command, every
+ * copy gets the same answers, except from {@link #isReplay}. Each method throws {@link IllegalStateException} unless a
+ * copy is running the object's code on the calling thread.
  *
  * <pre>{@code
  * public void hold(String seat, String user) {
@@ -31,10 +32,11 @@ public final class CommandContext {
     }
 
     /**
-     * Returns the log's time at this command, in whole milliseconds; in a query, that at the object's last command or timer. It falls
-     * only when a majority of the acceptors' clocks are set back by more than a minute.
+     * Returns the log's time at the current command, in whole milliseconds. In a query, it returns the time of the
+     * object's last command or timer. The time goes backwards only when a majority of the acceptors' clocks are set
+     * back by more than a minute.
      *
-     * @throws IllegalStateException if the log has never had a time, as at protocol level 2
+     * @throws IllegalStateException if the log has never had a time, for example at protocol level 2
      */
     public static Instant now() {
         return Instant.ofEpochMilli(scope().millis());
@@ -46,26 +48,33 @@ public final class CommandContext {
     }
 
     /**
-     * Returns whether the command was in the log before this copy started. This answer alone differs between copies, so neither the state
-     * nor a result may depend on it. It serves what a process does beside the state, such as logging and counting.
+     * Returns whether the command was already in the log when this copy started. This is the only answer of this class
+     * that differs between copies, so neither the state nor a result may depend on it. Use it for side effects outside
+     * the state, such as logging and counting.
      */
     public static boolean isReplay() {
         return scope().isReplay();
     }
 
-    /** Returns the number of the active {@link Version}. Code must behave as that version does, as long as its own number is higher. */
+    /**
+     * Returns the number of the active {@link Version}. Code that has a higher version number must behave like the
+     * active version until its own version is activated.
+     */
     public static int activeVersion() {
         return scope().activeVersion();
     }
 
     /**
-     * Has a command run once at every copy, when the log's time has passed a delay. It runs before the first later command, or within
-     * about 100 ms if a copy is running. Timers are part of the state. Only a command or a migration may set one.
+     * Sets a timer that runs a command once at every copy, after a delay that is measured in the log's time. When the
+     * timer is due, its command runs before the next command in the log. If no other command comes, it runs within
+     * about 100 ms, provided that a copy is running. Timers are part of the state. Only a command or a migration may
+     * set a timer.
      *
-     * @param key names the timer; one that has the same key is replaced
-     * @param delay at most 365,000 days; one below a millisecond counts as a millisecond
+     * @param key the timer's name. An existing timer with the same key is replaced
+     * @param delay at most 365,000 days. A delay below one millisecond counts as one millisecond
      * @param type the object's interface
-     * @param command calls one command of the object that it is given. Its arguments are stored now
+     * @param command a function that calls one command on the object that it is given. The command's arguments are
+     *     stored when the timer is set
      */
     public static <T> void setTimer(String key, Duration delay, Class<T> type, Consumer<T> command) {
         try {
@@ -81,10 +90,10 @@ public final class CommandContext {
     }
 
     /**
-     * Gives a copy of an event to the {@linkplain Replicated#listen listeners} of every copy, after this command. Only a command or a
-     * migration may emit one.
+     * Emits an event, which the {@linkplain Replicated#listen listeners} in every process get after the current
+     * command. Listeners get a copy of the event. Only a command or a migration may emit an event.
      *
-     * @param event of a class that can be stored and has no type parameters, such as a record
+     * @param event an object whose class can be stored and has no type parameters, such as a record
      * @throws IllegalArgumentException if the event cannot be stored
      */
     public static void emit(Object event) {

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A condition of an append does not hold. Nothing of the append is in the log, or ever will be: read again, and decide anew. */
+/**
+ * Thrown when a condition of an append does not hold. No part of the append is in the log, or ever will be. Read the
+ * streams or the consumer again, and then decide what to append.
+ */
 public final class ConflictException extends SynodException {
 
     private static final long serialVersionUID = 1L;
@@ -20,14 +23,15 @@ public final class ConflictException extends SynodException {
     /**
      * A condition that failed.
      *
-     * @param expected what the append named; null for a consumer that was not to exist
-     * @param actual the stream's first value at or after that, or the consumer's position; null for a consumer that does not exist
+     * @param expected the position that the append named; null if the append expected the consumer not to exist
+     * @param actual for a stream, the position of its first value at or after the expected position. For a consumer,
+     *     its current position, or null if the consumer does not exist
      */
     public record Conflict(Kind kind, String name, @Nullable Position expected, @Nullable Position actual) {}
 
     private final transient List<Conflict> conflicts;
 
-    /** @param conflicts every condition that failed */
+    /** Creates an exception from all the conditions that failed. */
     public ConflictException(List<Conflict> conflicts) {
         super(conflicts.stream().map(ConflictException::describe).collect(Collectors.joining("; ")));
         this.conflicts = List.copyOf(conflicts);
@@ -39,7 +43,9 @@ public final class ConflictException extends SynodException {
                         + (conflict.actual == null ? "does not exist" : "is at " + conflict.actual);
     }
 
-    /** Every condition that failed, in the order of the append; those of streams first. */
+    /**
+     * Returns all conditions that failed: first those on streams, then those on consumers, each in the append's order.
+     */
     public List<Conflict> conflicts() {
         return conflicts;
     }

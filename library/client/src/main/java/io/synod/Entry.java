@@ -1,9 +1,9 @@
 package io.synod;
 
 /**
- * A value of the log.
+ * A value of the log, together with its position.
  *
- * @param position where it stands
+ * @param position the value's position in the log
  * @param value the value
  */
 public record Entry<T>(Position position, T value) {}

@@ -3,10 +3,10 @@ package io.synod;
 import java.time.Instant;
 
 /**
- * What a command has {@linkplain CommandContext#emit emitted}.
+ * An event that a command has {@linkplain CommandContext#emit emitted}.
  *
- * @param position where the command stands in the log; several events may have the same
- * @param time the log's time at the command; the beginning of 1970 if the log has no time
- * @param value a copy of what was emitted, which all listeners share
+ * @param position the command's position in the log. Several events may have the same position
+ * @param time the log's time at the command, or {@link Instant#EPOCH} if the log has no time
+ * @param value a copy of the emitted object. All listeners share this copy
  */
 public record Event<E>(Position position, Instant time, E value) {}

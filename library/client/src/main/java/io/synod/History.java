@@ -3,15 +3,16 @@ package io.synod;
 import java.util.List;
 
 /**
- * The values of a stream, the oldest first, as they were when it was read.
+ * The values that some streams had when they were read, oldest first.
  *
  * @param streams the names and prefixes that were read
- * @param next up to where the log was searched: the stream had no other value before this position
- * @param isComplete false if retention has dropped the log's beginning, which may have had earlier values of the stream
+ * @param next the position up to which the log was searched. The streams have no other retained value before it
+ * @param isComplete false if retention has dropped the beginning of the log, which may have held earlier values of the
+ *     streams
  */
 public record History<T>(List<String> streams, List<StreamEntry<T>> entries, Position next, boolean isComplete) {
 
-    /** Returns the values alone. */
+    /** Returns the values without their positions, times, streams and headers. */
     public List<T> values() {
         return entries.stream().map(StreamEntry::value).toList();
     }

@@ -14,8 +14,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One copy of a replicated object, without a cluster: commands go in as bytes, and snapshots come out and go in. Its code's version is the
- * active one, its time stands at the beginning of 1970, so no timer fires, and nobody gets its events. Not thread-safe.
+ * One copy of a replicated object that runs without a cluster. It runs calls that are given as bytes, and it saves and
+ * restores snapshots.
+ *
+ * <p>The version of the object's code is always the active version. The time stands still at the beginning of 1970, so
+ * no timer fires. Events are discarded. This class is not thread-safe.
  */
 public final class LocalCopy<T> {
 
@@ -25,11 +28,12 @@ public final class LocalCopy<T> {
     private final ObjectMachine<T> machine;
 
     /**
-     * Makes a copy.
+     * Creates a copy.
      *
      * @param type the interface, whose methods are commands and queries
-     * @param object the object that runs them, in its first state
-     * @throws IllegalArgumentException if a method is neither, or something has a type that cannot be stored
+     * @param object the object that runs the commands and queries, in its initial state
+     * @throws IllegalArgumentException if a method is neither a command nor a query, or if a parameter, a result or a
+     *     field has a type that cannot be stored
      */
     public LocalCopy(Class<T> type, T object) {
         this.copy = Annotations.copyOf(type, object);
@@ -38,7 +42,8 @@ public final class LocalCopy<T> {
     }
 
     /**
-     * Returns the calls that code makes on the object that it is given, each as bytes. No call is run: each returns zero, false or null.
+     * Records the calls that {@code code} makes on the object that it is given, and returns each call as bytes. The
+     * calls do not run, so each of them returns zero, false or null to {@code code}.
      *
      * @throws IllegalArgumentException if an argument cannot be stored
      */
@@ -51,12 +56,12 @@ public final class LocalCopy<T> {
         return copy.decode(call).isCommand();
     }
 
-    /** Returns a call as one would write it, for messages. */
+    /** Returns a call as readable text, for use in messages. */
     public String describe(byte[] call) {
         return copy.decode(call).toString();
     }
 
-    /** Returns the outcome of a call in bytes that are the same for equal outcomes. */
+    /** Encodes the outcome of a call so that equal outcomes have the same bytes. */
     public byte[] canonical(byte[] call, Outcome outcome) {
         return copy.canonical(copy.decode(call), new CallResult(outcome.value(), outcome.failure()));
     }
@@ -64,7 +69,8 @@ public final class LocalCopy<T> {
     /**
      * Runs a call.
      *
-     * @throws IllegalStateException if this copy does not know the command, or cannot go on after it. The copy must not run another call then
+     * @throws IllegalStateException if this copy does not know the command, or cannot continue after it. Do not run
+     *     another call on this copy after that
      */
     public Outcome apply(byte[] call) {
         Invocation called = copy.decode(call);
@@ -85,21 +91,27 @@ public final class LocalCopy<T> {
         return copy.storesFields() ? machine.save().bytes() : machine.saveCanonical();
     }
 
-    /** Returns the whole state in bytes that are the same for equal states, unless the object writes its own snapshots. */
+    /**
+     * Encodes the whole state so that equal states have the same bytes. That guarantee does not hold for an object that
+     * writes its own snapshots.
+     */
     public byte[] saveCanonical() {
         return machine.saveCanonical();
     }
 
     /**
-     * Takes over a state, also one of an earlier version, whose migration then runs.
+     * Replaces the state with a snapshot. If the snapshot is from an earlier version, the migration runs.
      *
-     * @throws IllegalArgumentException if the state is not one of this object
+     * @throws IllegalArgumentException if the snapshot is not a state of this object
      */
     public void restore(byte[] snapshot) {
         takeOver(snapshot, null);
     }
 
-    /** Takes over a state, with the elements of unordered sets and maps in an order drawn from {@code order}, as another process may have them. */
+    /**
+     * Replaces the state with a snapshot, and uses {@code order} to shuffle the elements of unordered sets and maps.
+     * That imitates another process, which may hold those elements in a different order.
+     */
     public void restore(byte[] snapshot, Random order) {
         takeOver(snapshot, order);
     }

@@ -25,7 +25,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The log, with values of one type. {@link Synod#log} makes it. Thread-safe. */
+/** Appends values of one type to the log, and reads them. {@link Synod#log} creates an instance. Thread-safe. */
 public final class Log<T> {
 
     /** The id of a log as text, which all positions in it share. */
@@ -48,22 +48,27 @@ public final class Log<T> {
     }
 
     /**
-     * Appends a value, exactly once. It is sent again, and to another proposer, as often as that takes. What one thread appends stands in its
-     * order in the log. While too much is under way (16 MB) the call waits for room.
+     * Appends a value exactly once. The library resends the value as often as necessary, also to another proposer. The
+     * values of one thread appear in the log in the order in which the thread appended them. The call blocks while
+     * 16 MB of values are under way.
      *
-     * @return the value's position; where no learner tells the index in time, the beginning of its instance. Or a {@link RefusedException}:
-     *     certainly not in the log; or an {@link UnknownOutcomeException}. What follows on it runs on a thread of this library and should not
-     *     wait there
+     * @return a future of the value's position. If no learner reports the value's index in time, the position is the
+     *     beginning of the value's instance. The future fails with a {@link RefusedException} if the value is certainly
+     *     not in the log, and with an {@link UnknownOutcomeException} if it may be. Callbacks of the future run on a
+     *     thread of this library, and should not block that thread
      */
     public CompletableFuture<Position> append(T value) {
         return submit(Labels.NONE.attachTo(encoded(value)), null);
     }
 
     /**
-     * Appends a value under an idempotency key: however often, and by whichever client, it is appended under the key, the log has it once.
+     * Appends a value under an idempotency key. The log holds the value only once, no matter how often or by which
+     * clients it is appended under that key.
      *
-     * @param key names the value for good: 1 to 64 characters of printable ASCII without blanks, such as a UUID
-     * @return as {@link #append(Object)}, and the first position where the value was there already
+     * @param key identifies this value, and must never be used for another one. It has 1 to 64 characters of printable
+     *     ASCII without spaces, such as a UUID
+     * @return a future like that of {@link #append(Object)}. If the value was already in the log, the future has the
+     *     original position
      */
     public CompletableFuture<Position> append(T value, String key) {
         return submit(Labels.NONE.attachTo(encoded(value)), checked(key));
@@ -86,14 +91,18 @@ public final class Log<T> {
     }
 
     /**
-     * Appends values with streams and headers, all or none, if the append's conditions hold. The first such call of a process waits until
-     * learners have said that the cluster has streams. After two seconds without an atomic append, the next one waits until a learner has checked its positions. An append that is tried again, because a condition was old, may come after later
-     * values of the same thread.
+     * Appends values with their streams and headers atomically, provided that the append's conditions hold.
      *
-     * @return the position of the first value, or where it would have stood; the others follow it in the same instance. Or a
-     *     {@link ConflictException}; a {@link LogGoneException} if a position is not retained or of another log; or what
-     *     {@link #append(Object)} has
-     * @throws IllegalArgumentException if the append exceeds a bound, which the message names
+     * <p>The first such call of a process waits until learners have confirmed that the cluster supports streams. After
+     * two seconds without an atomic append, the next atomic append waits until a learner has checked its positions. If
+     * the position of a condition is old, the library may have to submit the append again. The append can then come
+     * after values that the same thread appended later.
+     *
+     * @return a future of the position of the first value; the other values follow it in the same instance. For an
+     *     append without values, it is the position that a first value would have had. The future fails with a
+     *     {@link ConflictException} if a condition does not hold, and with a {@link LogGoneException} if a position is
+     *     no longer retained or belongs to a different log. It can also fail as that of {@link #append(Object)} does
+     * @throws IllegalArgumentException if the append exceeds a limit, which the message names
      */
     public CompletableFuture<Position> append(Append<? extends T> append) {
         String key = append.key == null ? null : checked(append.key);
@@ -206,10 +215,11 @@ public final class Log<T> {
     }
 
     /**
-     * Returns the values of some streams.
+     * Returns a view of the log that has only the values of the given streams.
      *
-     * @param names up to 16 names; one that ends in an asterisk stands for all that begin so. None stands for the whole log
-     * @throws IllegalArgumentException if a name exceeds a bound, which the message names
+     * @param names up to 16 names of streams. A name that ends in an asterisk is a prefix, and selects all streams that
+     *     begin with it. Without any name, the view has the whole log
+     * @throws IllegalArgumentException if a name exceeds a limit, which the message names
      */
     public LogStream<T> stream(String... names) {
         return new LogStream<>(this, checkedNames(names), learners, codec);
@@ -221,7 +231,8 @@ public final class Log<T> {
     }
 
     /**
-     * Returns the consumer of a name, which is created when it first moves. A log has at most 4,096.
+     * Returns the consumer with the given name. The consumer is created in the log when it first moves. A log can have
+     * at most 4,096 consumers.
      *
      * @param name 1 to 255 bytes of UTF-8, without control characters
      */
@@ -256,19 +267,20 @@ public final class Log<T> {
         return new LogReader<>(feed, codec);
     }
 
-    /** Reads from a position on. */
+    /** Returns a reader that begins at the given position. */
     public LogReader<T> read(Position from) {
         return stream().follow(from);
     }
 
-    /** Reads from the earliest value on that is retained. */
+    /** Returns a reader that begins at the earliest value that is retained. */
     public LogReader<T> readAll() {
         return new LogReader<>(LogFeed.at(learners, null, "earliest"), codec);
     }
 
     /**
-     * Reads what is appended from now on. Waits for acceptors to tell where that is; if too few answer within 15 s, it begins where a learner is
-     * at the first read.
+     * Returns a reader for the values that are appended from now on. The call waits until the acceptors have reported
+     * where the log ends. If too few of them answer within 15 seconds, the reader instead begins at the end of a
+     * learner's log, as of the reader's first read.
      */
     public LogReader<T> readNew() {
         appender.submitAll();

@@ -10,9 +10,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reader whose position the log keeps under a name, so that any process can go on where another left off. A new consumer begins at the
- * earliest value that is retained. Of two that run under one name, one soon gets a {@link ConflictException}. {@link Log#consumer} makes
- * it. One thread runs it; {@link #close} may be called by any.
+ * A reader whose position is stored in the log under a name, so that any process can continue where another one
+ * stopped. {@link Log#consumer} creates an instance.
+ *
+ * <p>A new consumer begins at the earliest value that is retained. If two consumers run under the same name, one of
+ * them soon gets a {@link ConflictException}. Only one thread may run a consumer, but any thread may call
+ * {@link #close}.
  */
 public final class LogConsumer<T> implements AutoCloseable {
 
@@ -41,13 +44,17 @@ public final class LogConsumer<T> implements AutoCloseable {
         this.streams = streams;
     }
 
-    /** Returns the same consumer for some streams only, as {@link Log#stream} names them. */
+    /**
+     * Returns a consumer of the same name that reads only the given streams. The names follow the rules of
+     * {@link Log#stream}.
+     */
     public LogConsumer<T> streams(String... names) {
         return new LogConsumer<>(log, name, Log.checkedNames(names));
     }
 
     /**
-     * Returns where the consumer reads on, after every move that was made before; null if it does not exist.
+     * Returns the position at which the consumer continues, or null if the consumer does not exist. The result reflects
+     * every move of the consumer that was made before this call.
      *
      * @throws SynodException if no learner answers
      */
@@ -56,11 +63,13 @@ public final class LogConsumer<T> implements AutoCloseable {
     }
 
     /**
-     * Gives a handler each value, until this consumer is closed or the thread is interrupted. The position is stored each second, and at
-     * the end. So after a crash the last second's values come again. What the handler throws ends the call, and its value comes again.
+     * Passes each value to the handler, until this consumer is closed or the thread is interrupted. The position is
+     * stored once a second and when the consumer is closed, so after a crash the handler gets the values of the last
+     * second again. If the handler throws, this method throws that exception, and the next run begins with the value
+     * that failed.
      *
-     * @throws ConflictException if another has moved the consumer
-     * @throws LogGoneException if retention has passed it
+     * @throws ConflictException if another reader or an operator has moved the consumer
+     * @throws LogGoneException if retention has dropped the values at the consumer's position
      */
     public void forEach(Consumer<? super StreamEntry<T>> handler) {
         process(entry -> {
@@ -70,10 +79,11 @@ public final class LogConsumer<T> implements AutoCloseable {
     }
 
     /**
-     * As {@link #forEach}, for a step whose outcome is an append. That append also moves the consumer past the value, so it happens
-     * exactly once. If a condition of the step's own fails, the step is called again with the same value.
+     * Passes each value to a step, as {@link #forEach} does, and submits the append that the step returns. The same
+     * append also moves the consumer past the value, so the append takes effect exactly once. If a condition that the
+     * step added to the append fails, the step is called again with the same value.
      *
-     * @param step returns null if the value leads to nothing
+     * @param step returns the append for a value, or null if there is nothing to append
      */
     public void process(Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> step) {
         stored = position();
@@ -195,7 +205,7 @@ public final class LogConsumer<T> implements AutoCloseable {
         return false;
     }
 
-    /** Ends {@link #forEach} and {@link #process} after the value at hand. */
+    /** Makes {@link #forEach} and {@link #process} return once the current value has been handled. */
     @Override
     public void close() {
         closed = true;

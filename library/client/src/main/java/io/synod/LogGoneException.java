@@ -1,11 +1,14 @@
 package io.synod;
 
-/** What stood at the position cannot be read any more: it is not retained, or the log is another one by now. */
+/**
+ * Thrown when the values at a position can no longer be read. Either retention has dropped them, or the cluster now has
+ * a different log than the one that the position belongs to.
+ */
 public final class LogGoneException extends SynodException {
 
     private static final long serialVersionUID = 1L;
 
-    /** @param message one line for people */
+    /** Creates an exception with a one-line message for people to read. */
     public LogGoneException(String message) {
         super(message);
     }

@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the log from a position on, and waits for more at its end. It goes on at another learner by itself. Commands of replicated objects are
- * passed over. One thread reads; {@link #close}
- * may be called by any.
+ * Reads the log from a position onwards, and waits for more values at the end of the log. If its learner fails, the
+ * reader switches to another learner by itself. It skips the commands of replicated objects. Only one thread may read,
+ * but any thread may call {@link #close}.
  */
 public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
 
@@ -31,26 +31,30 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
     }
 
     /**
-     * Returns the next entry. What the codec throws is thrown here, and the next call returns the entry after that one.
+     * Returns the next entry. If the codec throws while it decodes the entry, this method throws that exception, and
+     * the next call continues with the following entry.
      *
-     * @param wait how long to wait for it
-     * @return null if there is none in time, or the reader was closed
-     * @throws LogGoneException if what follows cannot be read any more
-     * @throws SynodException if no learner lets it be read
+     * @param wait how long to wait for an entry
+     * @return the entry, or null if none arrived in time or the reader was closed
+     * @throws LogGoneException if the next values can no longer be read
+     * @throws SynodException if a learner refuses the reader, for example because of a wrong token
      */
     public @Nullable Entry<T> poll(Duration wait) throws InterruptedException {
         StreamEntry<T> entry = pollEntry(wait);
         return entry == null ? null : new Entry<>(entry.position(), entry.value());
     }
 
-    /** Returns where this reader goes on, which moves also while no value is for it; null until a learner has sent something. */
+    /**
+     * Returns the position at which this reader continues, or null until a learner has sent something. The position
+     * also advances past values that the reader skips, such as those of other streams.
+     */
     public @Nullable Position position() {
         Place next = feed.next();
         return !read.isEmpty() ? read.getFirst().position()
                 : next == null ? null : Position.of(feed.log(), next.instance(), next.index());
     }
 
-    /** As {@link #poll}, with the value's time, streams and headers. */
+    /** Returns the next entry as {@link #poll} does, together with the value's time, streams and headers. */
     public @Nullable StreamEntry<T> pollEntry(Duration wait) throws InterruptedException {
         long deadline = System.nanoTime() + wait.toNanos();
         while (read.isEmpty() && !closed) {
@@ -75,8 +79,8 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
     }
 
     /**
-     * Goes through the log without an end: {@code hasNext} waits for the next entry, and is false once the reader is closed or the thread is
-     * interrupted.
+     * Returns an iterator that follows the log indefinitely. Its {@code hasNext} waits for the next entry, and returns
+     * false once the reader is closed or the thread is interrupted.
      */
     @Override
     public Iterator<Entry<T>> iterator() {
@@ -108,7 +112,7 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
         };
     }
 
-    /** Ends the reading, also one that waits. */
+    /** Closes the reader. A call that is waiting for an entry then returns. */
     @Override
     public void close() {
         closed = true;

@@ -7,7 +7,10 @@ import io.synod.protocol.LogId;
 import java.time.Instant;
 import java.util.List;
 
-/** The values of the log that belong to some streams. {@link Log#stream} makes it, and nothing is created in the log. Thread-safe. */
+/**
+ * A view of the log that has only the values of some streams. {@link Log#stream} creates the view, which writes nothing
+ * to the log. Thread-safe.
+ */
 public final class LogStream<T> {
 
     private final Log<T> log;
@@ -23,7 +26,8 @@ public final class LogStream<T> {
     }
 
     /**
-     * Reads all values that are retained, with everything that was appended anywhere before this call.
+     * Reads all retained values of the streams. The result includes every value that any process appended before this
+     * call.
      *
      * @throws SynodException if no learner answers, or the thread is interrupted
      */
@@ -32,7 +36,7 @@ public final class LogStream<T> {
     }
 
     /**
-     * As {@link #read()}, from a position on, such as the {@link History#next} of an earlier read.
+     * Reads as {@link #read()} does, but begins at a position, such as the {@link History#next} of an earlier read.
      *
      * @throws LogGoneException if that position is not retained
      */
@@ -48,9 +52,10 @@ public final class LogStream<T> {
     }
 
     /**
-     * Reads the newest values, the newest first. The rest of an append may exceed the count.
+     * Reads the newest values, newest first. An atomic append is never split, so the result may have more values than
+     * requested.
      *
-     * @param count 1 or more
+     * @param count how many values to read, 1 or more
      * @throws SynodException if no learner answers, or the thread is interrupted
      */
     public List<StreamEntry<T>> readLast(int count) {
@@ -82,17 +87,20 @@ public final class LogStream<T> {
         }
     }
 
-    /** Returns a reader that begins at the earliest value that is retained, and waits for more at the end. */
+    /** Returns a reader that begins at the earliest retained value, and waits for more values at the end of the log. */
     public LogReader<T> followAll() {
         return log.reader(LogId.UNKNOWN, "earliest", names);
     }
 
-    /** Returns a reader that begins at a position, and waits for more at the end. */
+    /** Returns a reader that begins at a position, and waits for more values at the end of the log. */
     public LogReader<T> follow(Position from) {
         return log.reader(from.logId(), from.instance() + ":" + from.index(), names);
     }
 
-    /** Returns a reader that begins at the first retained value whose time is not before a time, and waits for more at the end. */
+    /**
+     * Returns a reader that begins at the first retained value whose time is {@code since} or later. At the end of the
+     * log, the reader waits for more values.
+     */
     public LogReader<T> follow(Instant since) {
         return log.reader(LogId.UNKNOWN, since.toString(), names);
     }

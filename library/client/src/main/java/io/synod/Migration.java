@@ -1,15 +1,19 @@
 package io.synod;
 
-/** For a replicated object whose state must change when a higher {@link Version} is activated. */
+/** Lets a replicated object change its state when a higher {@link Version} is activated. */
 public interface Migration {
 
     /**
-     * Changes the state, at the same position of the log at every copy, after new fields have got their initial values. The rules of a
-     * {@link Command} hold. The process that activates the version also runs it once as a trial, and takes that back; if the trial
-     * throws, the version is not activated. It does not run for an object that begins with a higher version.
+     * Changes the state for a new version. Every copy runs this method at the same position of the log, after new
+     * fields have received their initial values. The method must follow the rules of a {@link Command}.
+     *
+     * <p>The process that activates the version first runs the method as a trial, and then undoes the trial's changes.
+     * If the trial throws, the version is not activated. The method does not run for a new object, even if that object
+     * begins with a version above 1.
      *
      * @param from the number of the version that was active
-     * @param to the number of the version that is activated. It is below this class's own where a process replays an old activation
+     * @param to the number of the version that is being activated. It is lower than this class's own number when a
+     *     process replays an old activation
      */
     void migrate(int from, int to);
 }

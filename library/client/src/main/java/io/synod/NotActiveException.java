@@ -1,14 +1,14 @@
 package io.synod;
 
 /**
- * This process's version of a replicated object is not active yet. A command that needs it has certainly not run, and may be called
- * again after the activation.
+ * Thrown when this process's version of a replicated object is not active yet. A command that needs this version has
+ * certainly not run, and you may call it again after the activation.
  */
 public final class NotActiveException extends SynodException {
 
     private static final long serialVersionUID = 1L;
 
-    /** @param message one line for people */
+    /** Creates an exception with a one-line message for people to read. */
     public NotActiveException(String message) {
         super(message);
     }

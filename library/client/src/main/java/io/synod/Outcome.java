@@ -3,9 +3,9 @@ package io.synod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command or a query came to.
+ * The result or the exception of a command or a query.
  *
- * @param value what it returned; null for nothing
- * @param failure what it threw; null if it returned
+ * @param value what the call returned; null if it returned nothing
+ * @param failure what the call threw; null if it returned normally
  */
 public record Outcome(@Nullable Object value, @Nullable Exception failure) {}

@@ -6,11 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A place in a log, the same at every learner. An application that keeps the position after the last value it has dealt with goes on there.
+ * A place in a log, which is the same at every learner. To resume reading later, an application stores the position
+ * that follows the last value that it has handled.
  *
  * @param log the id of the log, 16 hexadecimal digits
- * @param instance the instance, from 1
- * @param index the index among the values delivered at the instance, from 0
+ * @param instance the number of the consensus instance, counted from 1
+ * @param index the index among the values that were delivered at that instance, counted from 0
  */
 public record Position(String log, long instance, int index) {
 
@@ -32,15 +33,15 @@ public record Position(String log, long instance, int index) {
         return of(point.logId(), point.instance() + 1, 0);
     }
 
-    /** The position after this one: where to read on. */
+    /** Returns the position that follows this one, which is where reading continues. */
     public Position next() {
         return new Position(log, instance, index + 1);
     }
 
     /**
-     * Whether this position comes before another of the same log.
+     * Returns whether this position comes before another position of the same log.
      *
-     * @throws IllegalArgumentException if the other is one of another log
+     * @throws IllegalArgumentException if the other position belongs to a different log
      */
     public boolean isBefore(Position other) {
         if (!log.equals(other.log)) {
@@ -50,9 +51,9 @@ public record Position(String log, long instance, int index) {
     }
 
     /**
-     * Reads what {@link #toString} wrote.
+     * Parses a position in the format of {@link #toString}.
      *
-     * @throws IllegalArgumentException if it is no position
+     * @throws IllegalArgumentException if the text is not a position
      */
     public static Position parse(String text) {
         Matcher matcher = TEXT.matcher(text);
@@ -62,7 +63,7 @@ public record Position(String log, long instance, int index) {
         return new Position(matcher.group(1), Long.parseLong(matcher.group(2)), Integer.parseInt(matcher.group(3)));
     }
 
-    /** Such as {@code 0a0b0c0d0e0f1011/42:7}. */
+    /** Returns the position as text, such as {@code 0a0b0c0d0e0f1011/42:7}. */
     @Override
     public String toString() {
         return log + "/" + instance + ":" + index;

@@ -6,7 +6,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** A method of a replicated interface that only reads. It runs at one copy, maybe beside other queries, and leaves nothing in the log. */
+/**
+ * Marks a method of a replicated object's interface that only reads the state. A query runs at one copy, possibly at
+ * the same time as other queries, and writes nothing to the log.
+ */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

@@ -2,18 +2,21 @@ package io.synod;
 
 import io.synod.client.RefusalReason;
 
-/** The value is certainly not in the log, and never will be: it may be appended again. */
+/** Thrown when a value is certainly not in the log and never will be. Appending it again creates no duplicate. */
 public final class RefusedException extends SynodException {
 
     private static final long serialVersionUID = 1L;
 
     /** Why a value was refused. */
     public enum Reason {
-        /** The cluster could not take it until the deadline: no leader, no room, or nobody answered. Worth another try. */
+        /**
+         * The cluster could not take the value before the deadline, because it had no leader, had no room, or did not
+         * answer. Another attempt may succeed.
+         */
         UNAVAILABLE,
-        /** It exceeds the largest size that the cluster allows. */
+        /** The value exceeds the largest size that the cluster allows. */
         TOO_LARGE,
-        /** Its idempotency key stands for another value. */
+        /** The value's idempotency key was already used for a different value. */
         KEY_OF_ANOTHER_VALUE,
         /** The {@link Synod} was closed. */
         CLOSED;
@@ -30,13 +33,13 @@ public final class RefusedException extends SynodException {
 
     private final Reason reason;
 
-    /** @param message one line for people */
+    /** Creates an exception with a reason and a one-line message for people to read. */
     public RefusedException(Reason reason, String message) {
         super(message);
         this.reason = reason;
     }
 
-    /** Why. */
+    /** Returns why the value was refused. */
     public Reason reason() {
         return reason;
     }

@@ -1,10 +1,10 @@
 package io.synod;
 
-/** A listener that was added. Thread-safe. */
+/** A handle with which to remove a listener. It is thread-safe. */
 @FunctionalInterface
 public interface Registration extends AutoCloseable {
 
-    /** Removes the listener. An event that it is being given is not waited for. */
+    /** Removes the listener. If the listener is handling an event, this call does not wait for it to finish. */
     @Override
     void close();
 }

@@ -16,8 +16,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object of the application of which every process that replicates it has the same copy. Commands go through the log and run at every copy,
- * in one order; queries run at this one. {@link Synod#replicate} makes it. Thread-safe; a command must not call it.
+ * This process's copy of a replicated object. Every process that replicates the object has a copy with the same state.
+ * Commands go through the log and run at every copy in the same order, while queries run only at this copy.
+ * {@link Synod#replicate} creates an instance.
+ *
+ * <p>This class is thread-safe. A command must not call it.
  */
 public final class Replicated<T> implements AutoCloseable {
 
@@ -46,40 +49,49 @@ public final class Replicated<T> implements AutoCloseable {
     }
 
     /**
-     * The object for commands. A call returns when the command has run here, with what it returned, or throws what it threw; a
-     * {@link RefusedException} or a {@link NotActiveException} says that it certainly never runs, an {@link UnknownOutcomeException} that it may have. Queries are answered as by
-     * {@link #read}.
+     * Returns a proxy on which to call commands. A call blocks until the command has run at this copy, and then returns
+     * the command's result or throws the command's exception. The proxy answers queries as {@link #read} does.
+     *
+     * <p>After a {@link RefusedException} or a {@link NotActiveException}, the command has not run and never will.
+     * After an {@link UnknownOutcomeException}, the command may have run or may still run.
      */
     public T call() {
         return call;
     }
 
     /**
-     * The object for linearizable queries: each sees every command whose call returned before, at any copy. Nothing is left in the log, and all
-     * queries that wait at a time take one question to the acceptors.
+     * Returns a proxy for linearizable queries. Such a query sees every command that returned before the query was
+     * called, at any copy. Queries write nothing to the log, and all queries that wait at the same time share one
+     * request to the acceptors.
      */
     public T read() {
         return read;
     }
 
-    /** The object for queries of this copy as it is: at once, and maybe behind others. */
+    /**
+     * Returns a proxy for queries that read the current state of this copy without asking the cluster. That state may
+     * be behind the state of other copies.
+     */
     public T local() {
         return local;
     }
 
     /**
-     * Calls one command without waiting: {@code accounts.async(a -> a.deposit("ann", 500))}. Commands that one thread calls so run in that order.
+     * Calls one command without waiting for its result: {@code accounts.async(a -> a.deposit("ann", 500))}. The
+     * commands of one thread run in the order in which the thread called them.
      *
-     * @param command calls one command of the object that it is given, and returns what it returned
-     * @return what the command returned, or what it threw. What follows on it runs on a thread of this library and should not wait there
+     * @param command a function that calls one command on the object that it is given, and returns the command's result
+     * @return a future of the command's result or exception. Callbacks of the future run on a thread of this library,
+     *     and should not block that thread
      */
     public <R> CompletableFuture<R> async(Function<T, R> command) {
         return async(command, Sending.AT_ONCE);
     }
 
     /**
-     * As {@link #async(Function)}, for a command after which this thread often calls again at once, such as the release of a lock. It waits a moment
-     * (10 to 20 ms at most) to share an instance with the next command. The order of commands is kept.
+     * Calls one command as {@link #async(Function)} does, but holds it back briefly so that it can share an instance of
+     * the log with the next command. Use it for a command that the same thread often follows with another at once, such
+     * as the release of a lock. The command is held back for 10 to 20 ms at most, and commands keep their order.
      */
     public <R> CompletableFuture<R> asyncWithNext(Function<T, R> command) {
         return async(command, Sending.WITH_NEXT);
@@ -116,12 +128,15 @@ public final class Replicated<T> implements AutoCloseable {
     }
 
     /**
-     * Has a listener told of the events that commands {@linkplain CommandContext#emit emit} from now on, at any copy. Events of commands
-     * that this copy only replays, as after a restart, are not told. Listeners run one at a time, in the order of the log, on a thread of
-     * their own, and may call this object. Events that are missed, as by listeners that are 100,000 behind, show in
-     * {@link Synod#copyWarnings}.
+     * Adds a listener for the events that commands {@linkplain CommandContext#emit emit} from now on, whichever process
+     * calls those commands. The listener does not get the events of commands that this copy only replays, for example
+     * after a restart.
      *
-     * @param type events of other classes are left out
+     * <p>Listeners run one at a time, in the order of the log, on a thread of their own. They may call this object.
+     * Listeners can miss events, for example when they are 100,000 events behind, and {@link Synod#copyWarnings} then
+     * reports that.
+     *
+     * @param type the class of the events that the listener gets; other events are left out
      */
     public <E> Registration listen(Class<E> type, Consumer<? super Event<E>> listener) {
         return object.listen(emitted -> {
@@ -146,10 +161,11 @@ public final class Replicated<T> implements AutoCloseable {
     }
 
     /**
-     * Activates the version of this process's code, unless it is active. That takes about two seconds, in which older copies may object.
-     * No process can go back to an older version afterwards.
+     * Activates the version of this process's code, unless that version is already active. The activation takes about
+     * two seconds, during which copies with older code can prevent it. Afterwards, no process can go back to an older
+     * version.
      *
-     * @throws NotActiveException if a running copy is older, or the migration fails
+     * @throws NotActiveException if a running copy has older code, or the migration fails
      * @throws SynodException if the cluster does not answer, or this copy has stopped
      */
     public void activate() {
@@ -160,7 +176,7 @@ public final class Replicated<T> implements AutoCloseable {
         }
     }
 
-    /** The last instance of the log whose commands have all run at this copy; 0 for none. */
+    /** Returns the last instance of the log whose commands have all run at this copy, or 0 if there is none. */
     public long applied() {
         return object.applied();
     }
@@ -174,7 +190,10 @@ public final class Replicated<T> implements AutoCloseable {
         return object.warnings();
     }
 
-    /** Lets this copy go; the others live on. Waits up to a second each for commands of {@link #asyncWithNext}, and for a last snapshot. */
+    /**
+     * Closes this copy. The copies in other processes keep running. The call waits up to a second for pending commands
+     * of {@link #asyncWithNext}, and up to another second for a last snapshot.
+     */
     @Override
     public void close() {
         object.close();

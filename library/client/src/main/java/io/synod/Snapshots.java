@@ -5,14 +5,14 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * For a replicated object that writes its own snapshots. Without it a snapshot holds the object's fields, except transient ones. The two calls
- * never come while a command runs.
+ * Lets a replicated object write its own snapshots. If an object does not implement this interface, its snapshots hold
+ * all its fields except the transient ones. Neither method is called while a command runs.
  */
 public interface Snapshots {
 
     /** Writes the whole state. */
     void save(OutputStream out) throws IOException;
 
-    /** Takes over a state that {@link #save} wrote, here or at another copy; what the object held before is gone. */
+    /** Replaces the whole state with one that {@link #save} wrote, at this copy or at another one. */
     void restore(InputStream in) throws IOException;
 }

@@ -1,8 +1,9 @@
 package io.synod;
 
 /**
- * A state machine that brings its own bytes: {@code synod.replicate("name", StateMachine.class, machine)}. Commands come one at a time and in
- * the same order at every copy.
+ * A state machine that encodes its own commands, results and snapshots as bytes. Replicate it with
+ * {@code synod.replicate("name", StateMachine.class, machine)}. Commands arrive one at a time, and in the same order at
+ * every copy.
  */
 public interface StateMachine extends Snapshots {
 
@@ -10,7 +11,7 @@ public interface StateMachine extends Snapshots {
     @Command
     byte[] apply(byte[] command);
 
-    /** Answers a question about the state, which it leaves as it is. */
+    /** Answers a query without changing the state. */
     @Query
     byte[] query(byte[] question);
 }

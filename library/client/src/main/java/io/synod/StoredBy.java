@@ -8,8 +8,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Names, on the interface of a replicated object, the codec of a type that the library cannot store by itself. The codec is used wherever
- * exactly that type is declared. It must give equal values the same bytes, and go on reading what its earlier versions wrote.
+ * Names the codec for a type that the library cannot store by itself. Put this annotation on the interface of the
+ * replicated object. The codec is used wherever exactly that type is declared. It must encode equal values as the same
+ * bytes, and must always be able to decode what its earlier versions wrote.
  */
 @Documented
 @Target(ElementType.TYPE)
@@ -20,7 +21,7 @@ public @interface StoredBy {
     /** The type that is stored. */
     Class<?> type();
 
-    /** Its codec, which has a constructor without arguments. */
+    /** The codec for the type. It must have a constructor without arguments. */
     Class<? extends Codec<?>> codec();
 
     /** Holds several of these annotations. */

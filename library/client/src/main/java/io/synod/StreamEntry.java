@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A value of the log, with all that the log knows of it.
+ * A value of the log, together with its position, time, streams and headers.
  *
- * @param position where it stands
- * @param time the log's time at it; the beginning of 1970 if it has none
- * @param streams those that it belongs to; may be empty
- * @param headers may be empty
+ * @param position the value's position in the log
+ * @param time the log's time at the value, or {@link Instant#EPOCH} if the value has no time
+ * @param streams the streams that the value belongs to; may be empty
+ * @param headers the value's headers; may be empty
  */
 public record StreamEntry<T>(Position position, Instant time, List<String> streams, Map<String, String> headers,
         T value) {

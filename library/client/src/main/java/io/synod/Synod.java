@@ -50,28 +50,32 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
-     * Connects to the cluster that a file describes: the one that {@code synod up} writes, or one made by hand.
+     * Connects to the cluster that a cluster file describes. {@code synod up} writes such a file, and you can also
+     * write one by hand.
      *
-     * @throws SynodException if the file does not describe a cluster, in one line that says why
+     * @throws SynodException if the file does not describe a cluster. The message says why in one line
      */
     public static Synod connect(Path clusterFile) {
         return connect(() -> ClusterFile.read(clusterFile));
     }
 
     /**
-     * As {@link #connect(Path)}, with properties that win over the lines of the file, such as {@code synod.token-file}. A relative
-     * path in them is seen from the file, as in its own lines.
+     * Connects as {@link #connect(Path)} does, with properties that override the lines of the file, such as
+     * {@code synod.token-file}. A relative path in a property is resolved against the directory of the file, like a
+     * path in the file itself.
      *
-     * @throws SynodException if the two do not describe a cluster, in one line that says why
+     * @throws SynodException if the file and the properties together do not describe a cluster. The message says why in
+     *     one line
      */
     public static Synod connect(Path clusterFile, Map<String, String> properties) {
         return connect(() -> ClusterFile.read(clusterFile, properties));
     }
 
     /**
-     * Connects to the cluster that properties describe, as the lines of a cluster file: {@code paxos.cluster.acceptors} and the like.
+     * Connects to the cluster that the properties describe. They have the same names as the lines of a cluster file,
+     * such as {@code paxos.cluster.acceptors}.
      *
-     * @throws SynodException if they do not describe a cluster, in one line that says why
+     * @throws SynodException if the properties do not describe a cluster. The message says why in one line
      */
     public static Synod connect(Map<String, String> properties) {
         return connect(() -> ClusterFile.of(properties));
@@ -85,7 +89,7 @@ public final class Synod implements AutoCloseable {
         }
     }
 
-    /** The log, with values of the application's type. */
+    /** Returns the log. The codec converts the application's values to bytes and back. */
     public <T> Log<T> log(Codec<T> codec) {
         OwnNode node = values();
         return new Log<>(node.appender(), node.appends(), node.log().readPoints(), learners, codec);
@@ -133,11 +137,12 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
-     * The linearizable read point: whatever was in the log before the call, anywhere, stands before this position. It takes one question to
-     * the acceptors for all who ask at a time, and leaves no value in the log.
+     * Returns the linearizable read point. Every value that was in the log before this call, whichever process appended
+     * it, comes before that position. The call writes no value to the log, and all callers that wait at the same time
+     * share one request to the acceptors.
      *
-     * @return the position, or a {@link SynodException} if too few acceptors answer. What follows on it runs on a thread of this library and
-     *     should not wait there
+     * @return a future of the position, which fails with a {@link SynodException} if too few acceptors answer.
+     *     Callbacks of the future run on a thread of this library, and should not block that thread
      */
     public CompletableFuture<Position> position() {
         return commands().log().readPoints().askShared().handleAsync((point, failure) -> {
@@ -149,12 +154,13 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
-     * Takes part in a replicated object: this process gets a copy of it, which is brought up to date in the background.
+     * Gives this process a copy of a replicated object. The copy is brought up to date in the background.
      *
-     * @param name names the object in the log, 1 to 100 bytes; several may share a log
-     * @param type its interface, whose methods are marked {@link Command} or {@link Query}
-     * @param object this process's copy, new, and used by nobody else from now on
-     * @throws IllegalArgumentException if a method is neither, or something has a type that cannot be stored
+     * @param name the object's name in the log, of 1 to 100 bytes. Objects with different names can share one log
+     * @param type the object's interface, whose methods are marked {@link Command} or {@link Query}
+     * @param object a new instance, which becomes this process's copy. No other code may use it from now on
+     * @throws IllegalArgumentException if a method is neither a command nor a query, or if a parameter, a result or a
+     *     field has a type that cannot be stored
      */
     public <T> Replicated<T> replicate(String name, Class<T> type, T object) {
         OwnNode node = commands();
@@ -167,13 +173,16 @@ public final class Synod implements AutoCloseable {
         return replicated;
     }
 
-    /** What became of the values and commands that were submitted by this process. */
+    /** Returns counts of the outcomes of the values and commands that this process has submitted. */
     public synchronized Statistics statistics() {
         return new Statistics(sum(Appender::decided), sum(Appender::refused), sum(Appender::unknown),
                 sum(Appender::bytesUnderWay));
     }
 
-    /** Returns one line for each copy of a replicated object that answers no call here, for now or for good, and is not closed. The line says why. */
+    /**
+     * Returns one line for each open copy of a replicated object that answers no calls in this process, whether
+     * temporarily or permanently. The line gives the reason.
+     */
     public synchronized List<String> stoppedCopies() {
         List<String> lines = new ArrayList<>();
         for (Replicated<?> replicated : open) {
@@ -185,7 +194,10 @@ public final class Synod implements AutoCloseable {
         return lines;
     }
 
-    /** Returns one line for each problem with which a copy goes on answering, such as snapshots that learners refuse. */
+    /**
+     * Returns one line for each problem that does not stop a copy from answering calls, such as snapshots that learners
+     * refuse.
+     */
     public synchronized List<String> copyWarnings() {
         return open.stream().flatMap(replicated -> replicated.warnings().stream()).toList();
     }
@@ -195,7 +207,10 @@ public final class Synod implements AutoCloseable {
                 + (commands == null ? 0 : count.applyAsLong(commands.appender()));
     }
 
-    /** Lets go of everything that was made here, and stops an embedded replica. Values under way get an outcome. */
+    /**
+     * Closes this connection and its replicated objects, and stops the embedded replica if there is one. Every value
+     * that is still under way gets an outcome.
+     */
     @Override
     public void close() {
         Threads.despiteInterrupt(this::stop);

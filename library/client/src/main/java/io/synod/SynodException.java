@@ -4,17 +4,20 @@ import io.synod.internal.Failure;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** Something went wrong with the cluster, or with a copy of a state machine. The subclasses say what is certain about a value. */
+/**
+ * Thrown when the cluster or a copy of a replicated object fails. Subclasses say what is known about a value, such as
+ * whether it can be in the log.
+ */
 public class SynodException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** @param message one line for people */
+    /** Creates an exception with a one-line message for people to read. */
     public SynodException(String message) {
         super(message);
     }
 
-    /** @param message one line for people */
+    /** Creates an exception with a one-line message for people to read, and a cause. */
     public SynodException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

@@ -1,11 +1,14 @@
 package io.synod;
 
-/** Nobody answered until the deadline: the value may be in the log, or may still come into it. An idempotency key makes it safe to retry. */
+/**
+ * Thrown when no answer came before the deadline. The value may be in the log, or may still get there. If you appended
+ * the value under an idempotency key, it is safe to append it again under the same key.
+ */
 public final class UnknownOutcomeException extends SynodException {
 
     private static final long serialVersionUID = 1L;
 
-    /** @param message one line for people */
+    /** Creates an exception with a one-line message for people to read. */
     public UnknownOutcomeException(String message) {
         super(message);
     }

@@ -7,21 +7,24 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Numbers the version of a replicated object's class; without this annotation it is 1. Additions need no new number. A higher number is
- * needed to remove a field, a component, a constant, a case or a command, and to have a {@link Migration} run. A process whose number is
- * below that of the active version cannot run the object.
+ * Gives the class of a replicated object a version number. A class without this annotation has version 1.
+ *
+ * <p>You can add to a class without changing the number. Raise the number to remove a field, a record component, an
+ * enum constant, a case of a sealed type or a command, or to run a {@link Migration}. A process cannot run the object
+ * if its number is below that of the active version.
  */
 @Documented
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Version {
 
-    /** The number, from 1. */
+    /** The version number, which is 1 or more. */
     int value();
 
     /**
-     * Whether the version is activated as soon as no running copy is older. Otherwise {@link Replicated#activate} does it, and until then
-     * every process can go back to the former version.
+     * Whether the version is activated automatically, as soon as no running copy has older code. If this is false, only
+     * {@link Replicated#activate} activates the version, and until then every process can go back to the previous
+     * version.
      */
     boolean automatic() default true;
 }

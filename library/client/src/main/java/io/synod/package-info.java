@@ -1,6 +1,7 @@
 /**
- * The library of applications: {@link io.synod.Synod} connects to a cluster, {@link io.synod.Log} appends to the log and reads it, and
- * {@link io.synod.Replicated} is an object of the application that is the same in every process.
+ * The library that applications use. {@link io.synod.Synod} connects to a cluster, and {@link io.synod.Log} appends to
+ * the log and reads it. {@link io.synod.Replicated} keeps an object of the application in the same state in every
+ * process.
  */
 @NullMarked
 package io.synod;

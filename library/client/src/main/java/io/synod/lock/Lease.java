@@ -10,7 +10,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
 
-/** A lock that this process holds, from {@link Locks#acquire}. Closing it lets the next one have it. Thread-safe. */
+/**
+ * A lock that this process has acquired with {@link Locks#acquire}. Closing the lease releases the lock to the next
+ * waiting caller. Thread-safe.
+ */
 public final class Lease implements AutoCloseable {
 
     /** So much earlier than others does the holder take a lease for over, since clocks do not run alike. */
@@ -50,20 +53,24 @@ public final class Lease implements AutoCloseable {
         return sentNanos + (long) (TimeUnit.MILLISECONDS.toNanos(millis) * (1 - MARGIN));
     }
 
-    /** What is locked. */
+    /** Returns the key of the lock. */
     public String key() {
         return key;
     }
 
     /**
-     * A number that is higher than that of every holder before, of any lock. Whoever takes requests of holders refuses one with a lower number
-     * than it has seen, so that a holder which was halted for longer than its lease does no harm.
+     * Returns the fencing number, which is higher than that of every earlier holder of any lock in the same set of
+     * locks. Send it with each request to the resource that the lock protects. The resource should refuse a request
+     * whose number is lower than one that it has already seen. Then a holder that was paused for longer than its lease
+     * can do no harm.
      */
     public long fencingNumber() {
         return fencingNumber;
     }
 
-    /** Whether the lock is known to be gone: it was closed, or the cluster has answered that it was lost. */
+    /**
+     * Returns whether the lease is known to be over, because it was closed or the cluster reported the lock as lost.
+     */
     public boolean isOver() {
         return over;
     }
@@ -73,7 +80,10 @@ public final class Lease implements AutoCloseable {
         return !over && System.nanoTime() - endNanos < 0;
     }
 
-    /** For how long this process certainly holds the lock without another renewal; zero if it does not hold it. */
+    /**
+     * Returns how much longer this process is certain to hold the lock without another renewal, or zero if it does not
+     * hold the lock.
+     */
     public Duration remaining() {
         return Duration.ofNanos(over ? 0 : Math.max(0, endNanos - System.nanoTime()));
     }
@@ -107,10 +117,10 @@ public final class Lease implements AutoCloseable {
     }
 
     /**
-     * Renews the lease by hand, for so long from now on.
+     * Renews the lease so that it lasts for {@code time} from now, and waits for the cluster's answer.
      *
      * @return whether the lock was still held
-     * @throws SynodException if nobody answered
+     * @throws SynodException if the cluster did not answer
      */
     public boolean renew(Duration time) {
         long millis = time.toMillis();
@@ -129,7 +139,8 @@ public final class Lease implements AutoCloseable {
     }
 
     /**
-     * Renews the lease by hand, and waits only so long for the answer. A renewal that is answered later still counts then.
+     * Renews the lease so that it lasts for {@code time} from now, and waits no longer than {@code wait} for the
+     * cluster's answer. If the answer comes later, the renewal takes effect when the answer arrives.
      *
      * @return whether this process certainly holds the lock when the call returns
      */
@@ -180,7 +191,7 @@ public final class Lease implements AutoCloseable {
         }
     }
 
-    /** Lets the lock go, without waiting until that is in the log. A second call does nothing. */
+    /** Releases the lock, without waiting until the release is in the log. A second call does nothing. */
     @Override
     public void close() {
         if (!over) {

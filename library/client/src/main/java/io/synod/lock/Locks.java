@@ -19,8 +19,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locks by name, of which one process at a time holds each. They are leases: a process that ends or hangs loses its locks, when a contender has
- * seen no renewal for the lease. It measures that by its own clock, and the time before its start by the log's time. Who waits first gets a lock first. Thread-safe.
+ * Named locks, each of which is held by at most one process at a time. Waiting callers get a lock in the order in which
+ * they asked for it. Thread-safe.
+ *
+ * <p>Each lock is a lease, so a process that ends or hangs loses its locks. A contender takes a lock over when it has
+ * seen no renewal for the length of the lease. The contender measures that time with its own clock, and uses the log's
+ * time for the period before it started.
  *
  * <pre>{@code
  * Locks locks = new Locks(synod, "locks");
@@ -31,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Locks implements AutoCloseable {
 
-    /** How long a lock holds whose process is not heard of any more, unless a call says otherwise. */
+    /** The default length of a lease, which is how long a process keeps a lock after its last renewal. */
     public static final Duration LEASE = Duration.ofSeconds(10);
 
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -49,7 +53,11 @@ public final class Locks implements AutoCloseable {
     private final ScheduledExecutorService renewals = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("synod-leases").daemon().factory());
 
-    /** @param name names the set of locks in the log; every process that shares them gives the same */
+    /**
+     * Creates this process's access to a set of locks.
+     *
+     * @param name the name of the set of locks in the log. All processes that share the locks must use the same name
+     */
     public Locks(Synod synod, String name) {
         replicated =
                 synod.replicate(name, LockTable.class, new LocksInMemory(this::granted, new LocksInMemory.Clocks() {}));
@@ -62,7 +70,8 @@ public final class Locks implements AutoCloseable {
     }
 
     /**
-     * Waits for a lock, and holds it until it is closed: while this process lives, the lease is renewed by itself.
+     * Waits for a lock, and holds it until the returned lease is closed. The lease is renewed automatically while this
+     * process runs.
      *
      * @throws SynodException if the cluster did not answer
      */
@@ -75,9 +84,10 @@ public final class Locks implements AutoCloseable {
     }
 
     /**
-     * Waits for a lock, for so long at most; zero takes it only if it is free.
+     * Acquires a lock as {@link #acquire} does, but waits no longer than {@code wait}. With a wait of zero, the call
+     * takes the lock only if it is free.
      *
-     * @return null if another held it
+     * @return the lease, or null if the lock did not become free in time
      * @throws SynodException if the cluster did not answer
      */
     public @Nullable Lease tryAcquire(String key, Duration wait) throws InterruptedException {
@@ -85,12 +95,13 @@ public final class Locks implements AutoCloseable {
     }
 
     /**
-     * Waits for a lock, for so long at most.
+     * Acquires a lock with a lease of the given length, and waits no longer than {@code wait}.
      *
-     * @param lease how long it holds without a renewal
-     * @param renewed whether it is renewed by itself; otherwise {@link Lease#renew} does it
-     * @return null if another held it
-     * @throws SynodException if the cluster did not answer, or three times took longer than the lease
+     * @param lease how long this process keeps the lock without a renewal
+     * @param renewed whether the lease is renewed automatically. If false, call {@link Lease#renew} to keep the lock
+     * @return the lease, or null if the lock did not become free in time
+     * @throws SynodException if the cluster did not answer, or if three attempts to confirm the lease each took longer
+     *     than the lease lasts
      */
     public @Nullable Lease tryAcquire(String key, Duration wait, Duration lease, boolean renewed)
             throws InterruptedException {
@@ -244,7 +255,7 @@ public final class Locks implements AutoCloseable {
         var unused = replicated.asyncWithNext(table -> table.release(lease.key(), lease.fencingNumber()));
     }
 
-    /** Lets go of all locks that were acquired here. */
+    /** Releases all locks that were acquired through this instance, and closes it. */
     @Override
     public void close() {
         renewals.shutdownNow();

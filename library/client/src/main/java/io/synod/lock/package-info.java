@@ -1,4 +1,4 @@
-/** Locks that hold across processes, as a replicated object. */
+/** Locks that work across processes. They are implemented as a replicated object. */
 @NullMarked
 package io.synod.lock;
 
