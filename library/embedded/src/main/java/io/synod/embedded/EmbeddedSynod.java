@@ -17,51 +17,57 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a replica inside the application, and gives the same {@link Synod} that a cluster of services gives. Closing that
- * {@code Synod} stops the replica and ends its threads; its directory can then be opened again.
+ * Runs a replica inside the application. The application uses it through a {@link Synod}, just as it would use a
+ * cluster of services. Closing that {@code Synod} stops the replica and ends its threads. The replica's directory can
+ * then be opened again.
  *
  * <pre>{@code
  * try (Synod synod = EmbeddedSynod.open(Path.of("data"))) { ... }
  * try (Synod synod = EmbeddedSynod.member(1, "a:7500,b:7500,c:7500").directory(dir).keyFile(keys).start()) { ... }
  * }</pre>
  *
- * The replica logs through {@link System.Logger}, under {@code io.synod}. Any thread may call these methods.
+ * <p>The replica logs through {@link System.Logger}, under {@code io.synod}. Any thread may call these methods.
  */
 public final class EmbeddedSynod {
 
     private EmbeddedSynod() {}
 
     /**
-     * Opens one durable node, which has no port. A directory that does not exist is made.
+     * Opens a single node that stores its log in a directory and listens on no port. The directory is created if it
+     * does not exist.
      *
-     * @throws SynodException if the directory is in use, damaged, or that of a member of a larger cluster
+     * @throws SynodException if the directory is in use, is damaged, or belongs to a member of a larger cluster
      */
     public static Synod open(Path directory) {
         return single().directory(directory).start();
     }
 
-    /** Starts one node that has no port and stores nothing, for tests. It keeps the newest 64 MB of the log. */
+    /**
+     * Starts a single node for tests, which listens on no port and writes nothing to disk. The node keeps the newest 64
+     * MB of the log in memory.
+     */
     public static Synod inMemory() {
         return single().inMemory().start();
     }
 
-    /** Describes one node that has no port, for an application that sets properties of it. */
+    /** Returns a builder for a single node that listens on no port. Use it to set properties of the node. */
     public static Builder single() {
         return new Builder(0, null);
     }
 
     /**
-     * Describes a member of a cluster. It takes datagrams at its own address, and answers HTTP 1,000 above that port. If its
-     * directory is that of a single node, the other members are added to that node's log as soon as they all run.
+     * Returns a builder for a member of a cluster. The member receives datagrams at its own address in the list, and
+     * serves HTTP at that port plus 1,000. If the member's directory was used by a single node before, the other
+     * members are added to that node's log as soon as they are all running.
      *
-     * @param id the member's place in the list, from 0. A directory that was a single node's belongs to member 0
-     * @param members the {@code host:port} of all members, with commas between them, the same at each
+     * @param id the member's index in the list, from 0. Only member 0 can use the directory of a former single node
+     * @param members the {@code host:port} of all members, separated by commas. Every member must get the same list
      */
     public static Builder member(int id, String members) {
         return new Builder(id, Objects.requireNonNull(members, "members"));
     }
 
-    /** Describes a node. Nothing is checked or opened before {@link #start}. Not thread-safe. */
+    /** Collects the settings of a node. Nothing is checked or opened before {@link #start}. Not thread-safe. */
     public static final class Builder {
 
         private final int id;
@@ -76,34 +82,52 @@ public final class EmbeddedSynod {
             this.members = members;
         }
 
-        /** Has the node keep its stores in a directory of its own, in the folders {@code acceptor} and {@code learner}. */
+        /**
+         * Sets the directory in which the node keeps its stores, in the subdirectories {@code acceptor} and
+         * {@code learner}. Each node needs a directory of its own.
+         */
         public Builder directory(Path path) {
             directory = Objects.requireNonNull(path, "directory");
             return this;
         }
 
-        /** Has the node store nothing. A member that restarts then votes only after {@code synod rejoin}. */
+        /**
+         * Keeps the node's state in memory only. After a restart, such a member does not vote until you run
+         * {@code synod rejoin}.
+         */
         public Builder inMemory() {
             inMemory = true;
             return this;
         }
 
-        /** Names the file of the cluster's keys, which seal the datagrams. A member beyond the loopback needs it. */
+        /**
+         * Sets the file with the cluster's keys, which encrypt and authenticate datagrams. A member needs this file
+         * unless it uses only the loopback interface.
+         */
         public Builder keyFile(Path file) {
             return property(PaxosProperties.KEY_FILE.name(), file.toString());
         }
 
-        /** Names the file with a line of {@code NAME:ROLE:HASH} for each token that may call this member over HTTP. */
+        /**
+         * Sets the file of the tokens with which callers may use this member over HTTP. The file has one line
+         * {@code NAME:ROLE:HASH} for each token.
+         */
         public Builder tokensFile(Path file) {
             return property(PaxosProperties.TOKENS_FILE.name(), file.toString());
         }
 
-        /** Names the file of the token that this member shows when it catches up from a service that asks for tokens. */
+        /**
+         * Sets the file with this member's own token. The member sends that token when it catches up from a service
+         * that requires tokens.
+         */
         public Builder tokenFile(Path file) {
             return property(PaxosProperties.HTTP_TOKEN_FILE.name(), file.toString());
         }
 
-        /** Has this member answer and call over HTTPS, with the context's key and the authorities that it trusts. */
+        /**
+         * Makes this member use HTTPS, both as a server and as a client. The context supplies the member's key and the
+         * certificate authorities that the member trusts.
+         */
         public Builder tls(SSLContext context) {
             tls = Objects.requireNonNull(context, "tls");
             return this;
@@ -116,10 +140,12 @@ public final class EmbeddedSynod {
         }
 
         /**
-         * Starts the node. It returns at once, also while other members are down; calls then wait for them until their deadline.
-         * On a disk that is too full to open the stores, it logs that and waits until there is room or the thread is interrupted.
+         * Starts the node. The call does not wait for other members. If they are down, later calls on the returned
+         * {@code Synod} wait for them until the deadline of each call. If the disk is too full to open the stores, this
+         * call logs the problem, and waits until there is room or the thread is interrupted.
          *
-         * @throws SynodException in one line that names the cause, if the node cannot start. Nothing stays open then
+         * @throws SynodException if the node cannot start. The message names the cause in one line, and nothing is left
+         *     open
          */
         public Synod start() {
             if (inMemory == (directory != null)) {
