@@ -9,8 +9,9 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 
 /**
- * Writes values as JSON, with the application's mapper of Jackson 3. A sealed interface with {@code @JsonTypeInfo} gets its subtypes back,
- * so one codec serves all events of an application. Thread-safe.
+ * Stores values as JSON, using the application's Jackson 3 mapper. If the type is a sealed interface with
+ * {@code @JsonTypeInfo}, each value is decoded as its own subtype, so one codec can serve all events of an application.
+ * Thread-safe.
  *
  * <pre>{@code
  * Log<Order> orders = synod.log(JacksonCodec.of(mapper, Order.class));
@@ -55,9 +56,10 @@ public final class JacksonCodec<T> implements Codec<T> {
     }
 
     /**
-     * Reads a value.
+     * Decodes a value from JSON.
      *
-     * @throws IllegalArgumentException if the bytes are no JSON of this codec's type, or are {@code null} in JSON
+     * @throws IllegalArgumentException if the bytes are not JSON of this codec's type, or are the JSON literal
+     *     {@code null}
      */
     @Override
     public T decode(byte[] bytes) {

@@ -21,20 +21,26 @@ import org.springframework.messaging.MessageDeliveryException;
 import org.springframework.util.MimeType;
 
 /**
- * An outbound channel adapter: appends the payload of each message to the log, and returns once it is there. A header {@link #KEY} makes it safe to
- * send a message again.
+ * An outbound channel adapter that appends the payload of each message to the log, and returns once the payload is in
+ * the log. A message that has the header {@link #KEY} is safe to send again. Thread-safe.
  *
- * <p>A value gets streams and headers only where the application asks: by {@link #setStreams}, {@link #setHeaderPatterns} or a header
- * {@link #STREAMS}. Otherwise the adapter also works with a cluster that has no streams. Where the application has asked, the headers
- * {@code traceparent} and {@code tracestate} go along, unless the message has a key: the log takes a repeat with other headers for another
- * value, and a repeat is usually sent in another span. Thread-safe.
+ * <p>A value gets streams and headers only if the application asks for them, through {@link #setStreams},
+ * {@link #setHeaderPatterns} or the header {@link #STREAMS}. As long as the application does not ask, the adapter also
+ * works with a cluster that does not support streams.
+ *
+ * <p>If the application does ask, the adapter also copies the headers {@code traceparent} and {@code tracestate} to the
+ * value, unless the message has an idempotency key. A repeated message is usually sent in another span, and the log
+ * would treat a repeat with different headers as a different value.
  */
 public final class LogMessageHandler<T> extends AbstractMessageHandler {
 
     /** The header with the idempotency key of a message. */
     public static final String KEY = "synod_key";
 
-    /** The header with the streams that a message's value belongs to, beside the adapter's: one name, or a collection or array of names. */
+    /**
+     * The header that assigns a message's value to streams, in addition to those of {@link #setStreams}. It holds one
+     * name, or a collection or array of names.
+     */
     public static final String STREAMS = "synod_streams";
 
     private final Log<T> log;
@@ -43,9 +49,9 @@ public final class LogMessageHandler<T> extends AbstractMessageHandler {
     private volatile HeaderPatterns headerPatterns = HeaderPatterns.NONE;
 
     /**
-     * Makes an adapter.
+     * Creates an adapter.
      *
-     * @param log where to append, from {@link Synod#log}
+     * @param log the log to append to, from {@link Synod#log}
      * @param payload the type of the payloads
      */
     public LogMessageHandler(Log<T> log, Class<T> payload) {
@@ -53,17 +59,18 @@ public final class LogMessageHandler<T> extends AbstractMessageHandler {
         this.payload = payload;
     }
 
-    /** Has every value belong to these streams, which {@link Append#to} describes. */
+    /** Assigns every value to these streams. {@link Append#to} gives the rules for their names. */
     public void setStreams(String... names) {
         streams = List.of(names);
     }
 
     /**
-     * Names the headers of a message that become headers of its value. Those pass that hold text, a number, a boolean, an enum, a UUID, a time
-     * or a MIME type; each becomes its text. Headers that steer a flow, such as {@code replyChannel}, never pass.
+     * Selects the message headers that are copied to the value in the log. A selected header is copied as text if it
+     * holds text, a number, a boolean, an enum, a UUID, a time or a MIME type. Headers that control a flow, such as
+     * {@code replyChannel}, are never copied.
      *
-     * @param patterns names, in which an asterisk stands for any characters
-     * @throws IllegalArgumentException if a pattern is the name of a header that never passes
+     * @param patterns names of headers, in which an asterisk matches any characters
+     * @throws IllegalArgumentException if a pattern is the name of a header that is never copied
      */
     public void setHeaderPatterns(String... patterns) {
         headerPatterns = new HeaderPatterns(patterns);

@@ -17,12 +17,14 @@ import org.springframework.integration.support.MessageBuilder;
 import org.springframework.messaging.Message;
 
 /**
- * An inbound channel adapter: sends a message for each value of the log, or of some streams, in their order. It keeps how far it is in a
- * metadata store or as a consumer of the log, and goes on there after a restart; after a crash, the last messages may come again.
+ * An inbound channel adapter that sends a message for each value of the log, or of some streams, in the order of the
+ * log. The adapter stores its position in a metadata store or as a consumer of the log, and continues from that
+ * position after a restart. After a crash, it may send the last messages again. Thread-safe.
  *
- * <p>It passes over no value. If a handler, the codec, the metadata store or the cluster fails, the adapter logs that, shows it in the
- * application's health, and tries again from the same value, after a wait that grows to ten seconds. An error channel takes the messages whose
- * handler throws, and the adapter then goes on with the next value. Thread-safe.
+ * <p>The adapter never skips a value. If a handler, the codec, the metadata store or the cluster fails, the adapter
+ * logs the failure and shows it in the application's health. It then tries the same value again, after a wait that
+ * grows to ten seconds. If the adapter has an error channel, a message whose handler throws goes to that channel
+ * instead, and the adapter continues with the next value.
  */
 public final class LogMessageProducer<T> extends MessageProducerSupport implements HealthPart {
 
@@ -33,8 +35,8 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     public static final String TIME = "synod_time";
 
     /**
-     * The header with the list of the streams that a value belongs to; absent if it belongs to none. It is not
-     * {@link LogMessageHandler#STREAMS}, so that a flow does not append its results to the streams that it reads.
+     * The header that lists the streams that a value belongs to; absent if the value belongs to none. Its name differs
+     * from {@link LogMessageHandler#STREAMS}, so that a flow does not append its results to the streams that it reads.
      */
     public static final String RECEIVED_STREAMS = "synod_receivedStreams";
 
@@ -59,24 +61,26 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     private volatile @Nullable Run run;
 
     /**
-     * Makes an adapter, which begins with the earliest value that is retained.
+     * Creates an adapter that stores its position in a metadata store. If no position is stored yet, the adapter begins
+     * with the earliest value that is retained.
      *
-     * @param log what to read
-     * @param positions where it keeps how far it is
-     * @param key its name there
+     * @param log the log to read
+     * @param positions the store in which the adapter keeps its position
+     * @param key the key of the position in that store
      */
     public LogMessageProducer(Log<T> log, MetadataStore positions, String key) {
         this(log, new Bookmark.InStore(positions, key), key);
     }
 
     /**
-     * Makes an adapter that keeps how far it is as a {@linkplain Log#consumer consumer}, so that operators see how far it is behind. A new
-     * consumer begins with the earliest value that is retained. If another moves the consumer, the adapter logs that and goes on where the
-     * consumer then is. The cluster must have streams.
+     * Creates an adapter that stores its position as a {@linkplain Log#consumer consumer}, so that operators can see
+     * how far behind it is. A new consumer begins with the earliest value that is retained. If another reader or an
+     * operator moves the consumer, the adapter logs that and continues from the new position. The cluster must support
+     * streams.
      *
-     * @param log what to read
+     * @param log the log to read
      * @param consumer the consumer's name
-     * @throws IllegalArgumentException if the name exceeds a bound, which the message names
+     * @throws IllegalArgumentException if the name exceeds a limit, which the message names
      */
     public LogMessageProducer(Log<T> log, String consumer) {
         this(log, new Bookmark.InLog<>(log, log.consumer(consumer), consumer), consumer);
@@ -90,10 +94,10 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     }
 
     /**
-     * Has the adapter send only the values of some streams. Call it while the adapter is stopped.
+     * Restricts the adapter to the values of some streams. Call this method while the adapter is stopped.
      *
      * @param names names and prefixes, as {@link Log#stream} takes them
-     * @throws IllegalArgumentException if a name exceeds a bound, which the message names
+     * @throws IllegalArgumentException if a name exceeds a limit, which the message names
      */
     public void setStreams(String... names) {
         selected = log.stream(names);
@@ -101,11 +105,12 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     }
 
     /**
-     * Names the headers of a value that become headers of its message, beside {@code traceparent} and {@code tracestate}, which always do.
-     * Headers that steer a flow, such as {@code replyChannel}, never do. {@link #RECEIVED_HEADERS} has them all.
+     * Selects the headers of a value that are copied to its message. The headers {@code traceparent} and
+     * {@code tracestate} are always copied. Headers that control a flow, such as {@code replyChannel}, are never
+     * copied. The message header {@link #RECEIVED_HEADERS} holds all headers of the value in any case.
      *
-     * @param patterns names, in which an asterisk stands for any characters
-     * @throws IllegalArgumentException if a pattern is the name of a header that never passes
+     * @param patterns names of headers, in which an asterisk matches any characters
+     * @throws IllegalArgumentException if a pattern is the name of a header that is never copied
      */
     public void setHeaderPatterns(String... patterns) {
         headerPatterns = new HeaderPatterns(patterns);
@@ -116,7 +121,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
         return "synod:inbound-channel-adapter";
     }
 
-    /** Returns in one line why the adapter makes no progress; null while it works, and while it is stopped. */
+    /** Returns one line that says why the adapter makes no progress, or null if the adapter is working or stopped. */
     @Override
     public @Nullable String problem() {
         Run current = run;

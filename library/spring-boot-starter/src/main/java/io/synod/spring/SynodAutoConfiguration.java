@@ -15,7 +15,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
-/** Gives an application its connection to the cluster, and shows its state. */
+/** Configures the application's connection to the cluster, with a health indicator and metrics. */
 @AutoConfiguration
 @EnableConfigurationProperties({SynodProperties.class, SynodEmbeddedProperties.class})
 public class SynodAutoConfiguration {

@@ -6,17 +6,20 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.service.connection.ConnectionDetails;
 
 /**
- * Says where a cluster of services is. A bean of this type, such as one of a service connection, wins over all properties of the
- * application that name a cluster.
+ * Describes how to reach a cluster of services. A bean of this type, such as one from a service connection, overrides
+ * all properties of the application that name a cluster.
  */
 public interface SynodConnectionDetails extends ConnectionDetails {
 
-    /** The file that describes the cluster; null if the {@link #properties} alone do. */
+    /** Returns the file that describes the cluster, or null if the {@link #properties} alone describe it. */
     default @Nullable Path clusterFile() {
         return null;
     }
 
-    /** Lines of a cluster file, such as {@code paxos.cluster.replicas} or {@code synod.token-file}. They win over the file's. */
+    /**
+     * Returns properties with the same names as in a cluster file, such as {@code paxos.cluster.replicas} or
+     * {@code synod.token-file}. They override the lines of the file.
+     */
     default Map<String, String> properties() {
         return Map.of();
     }

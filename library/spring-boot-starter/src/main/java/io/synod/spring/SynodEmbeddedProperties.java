@@ -7,16 +7,17 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * A replica inside the application, which needs {@code synod-embedded} on the class path. The {@code paxos.} properties of the
- * application are that replica's.
+ * The properties of a replica that runs inside the application. Such a replica needs {@code synod-embedded} on the
+ * class path. The application's {@code paxos.} properties also apply to the replica.
  *
- * @param directory where the replica keeps its stores
- * @param inMemory whether it stores nothing instead
- * @param members the host:port of all members of the cluster; without them the replica is a single node, and has no port
- * @param id the place of this process among the members, from 0
- * @param keyFile the file of the cluster's keys, which members beyond the loopback need
- * @param tokensFile the file of the tokens that may call this member over HTTP
- * @param sslBundle the SSL bundle with which this member answers and calls over HTTPS
+ * @param directory the directory in which the replica keeps its stores
+ * @param inMemory whether the replica keeps its state in memory only, instead of in a directory
+ * @param members the host:port of all members of the cluster. Without members, the replica is a single node and listens
+ *     on no port
+ * @param id the index of this process in the list of members, from 0
+ * @param keyFile the file with the cluster's keys. A member needs it unless it uses only the loopback interface
+ * @param tokensFile the file of the tokens with which callers may use this member over HTTP
+ * @param sslBundle the SSL bundle that this member uses for HTTPS, both as a server and as a client
  */
 @ConfigurationProperties(prefix = "synod.embedded", ignoreUnknownFields = false)
 public record SynodEmbeddedProperties(

@@ -11,8 +11,8 @@ import org.springframework.integration.metadata.MetadataStore;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /**
- * What Spring Integration keeps in a database otherwise. Both beans are made when something asks for them, since each brings a copy of what is in
- * the log.
+ * Configures a lock registry and a metadata store for Spring Integration, which would otherwise keep them in a
+ * database. Both beans are lazy, because each one loads a copy of its state from the log.
  */
 @AutoConfiguration(after = SynodAutoConfiguration.class)
 @ConditionalOnClass(LockRegistry.class)
@@ -25,7 +25,7 @@ public class SynodIntegrationAutoConfiguration {
         return new SynodLockRegistry(new Locks(synod, properties.locks().name()), properties.locks().lease());
     }
 
-    /** Of the name by which Spring Integration finds it. */
+    /** This bean has the name under which Spring Integration looks for a metadata store. */
     @Bean
     @Lazy
     @ConditionalOnMissingBean(MetadataStore.class)

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.integration.support.locks.DistributedLock;
 
 /**
- * A lock that one thread of all processes holds, as often as it likes. A thread that locks it again finds out whether it still has it, and takes it
- * anew if it was lost and is free.
+ * A reentrant lock that only one thread among all processes can hold at a time. When the holding thread locks it again,
+ * the call checks that the thread still holds the lock. If the lock was lost and is free, the call acquires it again.
  */
 public final class SynodLock implements DistributedLock {
 
@@ -49,7 +49,10 @@ public final class SynodLock implements DistributedLock {
         lockUninterruptibly(lease, true);
     }
 
-    /** The same, and the lock is lost after the time to live, unless {@link SynodLockRegistry#renewLock} is called. */
+    /**
+     * Acquires the lock as {@link #lock()} does, but without automatic renewal. The lock is lost after the time to
+     * live, unless {@link SynodLockRegistry#renewLock} is called.
+     */
     @Override
     public void lock(Duration timeToLive) {
         lockUninterruptibly(timeToLive, false);
@@ -171,10 +174,11 @@ public final class SynodLock implements DistributedLock {
     }
 
     /**
-     * Lets the lock go.
+     * Releases the lock.
      *
-     * @throws IllegalMonitorStateException if this thread does not hold it
-     * @throws ConcurrentModificationException if another may have held it meanwhile, since it was not renewed in time
+     * @throws IllegalMonitorStateException if this thread does not hold the lock
+     * @throws ConcurrentModificationException if the lock was not renewed in time, so that another process may have
+     *     held it in the meantime
      */
     @Override
     public void unlock() {
@@ -218,8 +222,8 @@ public final class SynodLock implements DistributedLock {
     }
 
     /**
-     * A number that is higher than that of every holder before. Whoever takes requests of holders refuses one with a lower number than it has
-     * seen.
+     * Returns the fencing number, which is higher than that of every earlier holder. The resource that the lock
+     * protects should refuse a request whose number is lower than one that it has already seen.
      *
      * @throws IllegalMonitorStateException if this thread does not hold the lock
      */
@@ -233,7 +237,7 @@ public final class SynodLock implements DistributedLock {
         }
     }
 
-    /** There are no conditions across processes. */
+    /** Always throws {@link UnsupportedOperationException}, because conditions do not work across processes. */
     @Override
     public Condition newCondition() {
         throw new UnsupportedOperationException("a lock across processes has no conditions");

@@ -9,8 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
 
 /**
- * Locks that hold across processes, for whatever takes Spring Integration's registries, its leader initiator among them. Locks are renewed by
- * themselves while this process lives, unless a call gives a time to live. Thread-safe.
+ * A Spring Integration lock registry whose locks work across processes. It can be used wherever Spring Integration
+ * takes a registry, for example in the leader initiator. A lock is renewed automatically while this process runs,
+ * unless it was acquired with a time to live. Thread-safe.
  */
 public final class SynodLockRegistry implements RenewableLockRegistry<SynodLock>, AutoCloseable {
 
@@ -21,17 +22,17 @@ public final class SynodLockRegistry implements RenewableLockRegistry<SynodLock>
     private final Set<SynodLock> held = ConcurrentHashMap.newKeySet();
 
     /**
-     * Makes a registry.
+     * Creates a registry.
      *
-     * @param locks closed with this registry
-     * @param lease how long a lock holds whose process is not heard of any more
+     * @param locks the underlying locks, which are closed when this registry is closed
+     * @param lease how long a process keeps a lock after its last renewal
      */
     public SynodLockRegistry(Locks locks, Duration lease) {
         this.locks = locks;
         this.lease = lease;
     }
 
-    /** Returns the lock of a key, by its text. */
+    /** Returns the lock for a key. Keys are compared by their {@code toString()}. */
     @Override
     public SynodLock obtain(Object key) {
         String name = key.toString();
@@ -47,7 +48,7 @@ public final class SynodLockRegistry implements RenewableLockRegistry<SynodLock>
         }
     }
 
-    /** Renews the lock of a key, which this thread holds, for the registry's lease. */
+    /** Renews the lock for a key by the length of the registry's lease. The calling thread must hold the lock. */
     @Override
     public void renewLock(Object key) {
         renewLock(key, lease);

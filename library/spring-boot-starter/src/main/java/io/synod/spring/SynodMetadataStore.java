@@ -10,14 +10,19 @@ import org.springframework.integration.metadata.ListenableMetadataStore;
 import org.springframework.integration.metadata.MetadataStoreListener;
 
 /**
- * A metadata store that all processes of an application share. Each call sees every change that was made before it, anywhere. Thread-safe.
+ * A metadata store that all processes of an application share. Each call sees every change that any process made before
+ * the call. Thread-safe.
  */
 public final class SynodMetadataStore implements ListenableMetadataStore, AutoCloseable {
 
     private final Map<MetadataStoreListener, Registration> listeners = new ConcurrentHashMap<>();
     private final Replicated<MetadataTable> table;
 
-    /** @param name names the store in the log; every process that shares it gives the same */
+    /**
+     * Creates this process's copy of a store.
+     *
+     * @param name the store's name in the log. All processes that share the store must use the same name
+     */
     public SynodMetadataStore(Synod synod, String name) {
         table = synod.replicate(name, MetadataTable.class, new MetadataInMemory());
     }
@@ -58,7 +63,10 @@ public final class SynodMetadataStore implements ListenableMetadataStore, AutoCl
         return table.call().replace(key, oldValue, newValue);
     }
 
-    /** Adds one that is told of every change from now on, whichever process makes it, on a thread of this store. */
+    /**
+     * Adds a listener for all future changes, whichever process makes them. The listener runs on a thread of this
+     * store.
+     */
     @Override
     public void addListener(MetadataStoreListener listener) {
         listeners.computeIfAbsent(listener, added -> table.listen(MetadataInMemory.Change.class,

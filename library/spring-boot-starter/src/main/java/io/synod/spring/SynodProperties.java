@@ -9,15 +9,17 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How an application finds its cluster.
+ * The properties with which an application finds its cluster.
  *
- * @param clusterFile the file that describes the cluster, such as the one that {@code synod up} writes. The next three win over its lines. Without it, the {@code paxos.} properties
- *     of the application do
- * @param http where nodes answer HTTP, such as {@code learner-0: 10.0.0.7:8800}; by default 1,000 above their UDP ports
- * @param tokenFile the file with the token to show to services over HTTP
- * @param caFile the file with the certificates to trust; with it, services are called over HTTPS
- * @param locks the lock registry
- * @param metadataStore the metadata store
+ * @param clusterFile the file that describes the cluster, such as the one that {@code synod up} writes. The properties
+ *     synod.http, synod.token-file and synod.ca-file override the lines of this file. Without a file, the application's
+ *     {@code paxos.} properties describe the cluster
+ * @param http the HTTP addresses of nodes, such as {@code learner-0: 10.0.0.7:8800}. By default, a node's HTTP port is
+ *     its UDP port plus 1,000
+ * @param tokenFile the file with the token that the application sends to services over HTTP
+ * @param caFile the file with the certificates to trust. If it is set, services are called over HTTPS
+ * @param locks the properties of the lock registry
+ * @param metadataStore the properties of the metadata store
  */
 @ConfigurationProperties("synod")
 public record SynodProperties(
@@ -29,10 +31,10 @@ public record SynodProperties(
         @DefaultValue MetadataStoreOf metadataStore) {
 
     /**
-     * The lock registry.
+     * The properties of the lock registry.
      *
-     * @param name names its locks in the log; applications with one name share them
-     * @param lease how long a lock holds whose process is not heard of any more
+     * @param name the name of the set of locks in the log. Applications that use the same name share the locks
+     * @param lease how long a process keeps a lock after its last renewal
      */
     public record LocksOf(@DefaultValue("spring-locks") String name, @DefaultValue("10s") Duration lease) {
 
@@ -44,9 +46,9 @@ public record SynodProperties(
     }
 
     /**
-     * The metadata store.
+     * The properties of the metadata store.
      *
-     * @param name names it in the log; applications with one name share it
+     * @param name the store's name in the log. Applications that use the same name share the store
      */
     public record MetadataStoreOf(@DefaultValue("spring-metadata") String name) {}
 }
