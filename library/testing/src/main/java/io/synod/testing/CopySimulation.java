@@ -13,9 +13,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs an application's replicated object in a simulated cluster, for a plain unit test: no process, no container, no network. Several copies
- * run the same commands while copies are killed, snapshots are taken and restored, commands are called again, and time passes for timers. Every run is drawn from a
- * seed.
+ * Tests an application's replicated object in a simulated cluster. The simulation runs in a plain unit test, and needs
+ * no other process, no container and no network. Several copies run the same commands. Meanwhile the simulation kills
+ * copies, takes and restores snapshots, repeats commands, and advances the time for timers. A seed determines all
+ * random choices of a run.
  *
  * {@snippet :
  * @Test
@@ -27,9 +28,12 @@ import org.jspecify.annotations.Nullable;
  * }
  * }
  *
- * A run fails when copies return different results or come to different states, as they do by a clock, random numbers or the order of a
- * {@code HashMap}; when a copy that was restored from a snapshot differs; and when a result is none of one sequential run of all calls in the
- * order of the log, that is, when the calls are not linearizable. Not for several threads.
+ * <p>A run fails in three cases. First, copies return different results or reach different states, for example because
+ * a command uses a clock, random numbers or the order of a {@code HashMap}. Second, a copy that was restored from a
+ * snapshot differs from the others. Third, the calls are not linearizable: a result differs from that of running all
+ * calls one after another in the order of the log.
+ *
+ * <p>This class is not thread-safe.
  */
 public final class CopySimulation<T> {
 
@@ -52,20 +56,20 @@ public final class CopySimulation<T> {
     }
 
     /**
-     * Begins to describe a simulation.
+     * Creates a simulation, which the other methods configure.
      *
      * @param type the interface, as it is given to {@code Synod.replicate}
-     * @param copies makes a copy in its first state; called once for each life of a copy
+     * @param copies creates the object in its initial state. It is called each time a copy starts or restarts
      */
     public static <T> CopySimulation<T> of(Class<T> type, Supplier<? extends T> copies) {
         return new CopySimulation<>(type, copies);
     }
 
     /**
-     * Adds a kind of call. Each kind is drawn as often as the others.
+     * Adds a kind of call. The simulation chooses each kind with the same probability.
      *
-     * @param kind calls one method of the object that it is given, or several, with arguments drawn from the random numbers that it is given.
-     *     Nothing runs at that moment: every call returns zero, false or null
+     * @param kind calls one or more methods on the object that it is given, and draws their arguments from the random
+     *     generator that it is given. The calls are only recorded at that moment, so each returns zero, false or null
      */
     public CopySimulation<T> calls(BiConsumer<? super T, ? super Random> kind) {
         calls.add(kind);
@@ -73,17 +77,18 @@ public final class CopySimulation<T> {
     }
 
     /**
-     * Has each run begin with an earlier version of the object. Copies are then replaced one at a time, by this version and by the
-     * earlier one again, until this version is activated. Each version makes its own calls; one that the active version lacks is refused.
+     * Makes each run simulate a rollout from an earlier version of the object. A run begins with the earlier version.
+     * Copies are then upgraded and rolled back one at a time, until this version is activated. Each version makes its
+     * own kinds of calls, and a call that the active version does not have is refused.
      *
-     * @param earlier describes the earlier version and its calls; its seeds do not count
+     * @param earlier the simulation that describes the earlier version and its calls. Its seeds are ignored
      */
     public CopySimulation<T> rollingOutOver(CopySimulation<?> earlier) {
         former = earlier;
         return this;
     }
 
-    /** How many runs there are; 1,000 unless told otherwise. */
+    /** Sets the number of runs, each of which has its own seed. The default is 1,000. */
     public CopySimulation<T> seeds(int count) {
         if (count < 1) {
             throw new IllegalArgumentException("there must be at least one seed, not " + count);
@@ -92,7 +97,7 @@ public final class CopySimulation<T> {
         return this;
     }
 
-    /** Runs one seed only, to look at its failure. */
+    /** Restricts the simulation to one seed, so that you can examine the failure of that seed. */
     public CopySimulation<T> seed(long seed) {
         first = seed;
         seeds = 1;
@@ -100,9 +105,10 @@ public final class CopySimulation<T> {
     }
 
     /**
-     * Runs all seeds, or up to the first that fails.
+     * Runs all seeds, and stops at the first one that fails.
      *
-     * @throws AssertionError says what differed after which calls, and the seed that shows it again
+     * @throws AssertionError if a run fails. The message says what differed after which calls, and gives the seed that
+     *     reproduces the failure
      * @throws IllegalStateException if no calls were given
      */
     public void run() {

@@ -38,10 +38,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A cluster in containers, in a network of its own, for tests that need a real one: of applications that submit or read,
- * and of what becomes of them when parts of the cluster fail. Nodes are named as in docker-compose.yml, such as {@code
- * acceptor-0}, and each may be killed, restarted, cut off or replaced. HTTP ports are mapped to this host; UDP ports are not, so
- * values go through the client-service inside. Datagrams are sealed with a key of this cluster alone, and HTTP asks for its {@link #token}. The images are those that the project's Dockerfile makes.
+ * A cluster in containers with a network of its own, for tests that need a real cluster. Use it to test applications
+ * that submit or read values, and to see how they behave when parts of the cluster fail. Nodes have the same names as
+ * in docker-compose.yml, such as {@code acceptor-0}. Each node can be killed, restarted, cut off or replaced.
+ *
+ * <p>HTTP ports are mapped to this host. UDP ports are not, so values are submitted through a client-service in the
+ * cluster. Datagrams are sealed with a key that only this cluster has, and HTTP calls need the cluster's
+ * {@link #token}. The containers run the images that the project's Dockerfile builds.
  *
  * {@snippet :
  * try (SynodCluster cluster = SynodCluster.builder().proposers(2).learners(2).start()) {
@@ -52,11 +55,11 @@ import tools.jackson.databind.json.JsonMapper;
  * }
  * }
  *
- * <p>May be used by several threads, but what is done to one node by one at a time.
+ * <p>Several threads may use a cluster, but only one thread at a time may act on any one node.
  */
 public final class SynodCluster implements AutoCloseable {
 
-    /** The value that the start of a cluster submits, to see that it takes values: the first in its log. */
+    /** The first value in the log. The cluster submits it at its start, to check that it takes values. */
     public static final String FIRST_VALUE = "the cluster takes values";
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -69,7 +72,7 @@ public final class SynodCluster implements AutoCloseable {
     private static final int OK = 200;
     private static final int CREATED = 201;
 
-    /** What a cluster is made of; by default three acceptors and one of each other kind. */
+    /** Collects the settings of a cluster. The default is three acceptors and one node of each other role. */
     public static final class Builder {
         private int acceptors = 3;
         private int proposers = 1;
@@ -91,29 +94,29 @@ public final class SynodCluster implements AutoCloseable {
             return this;
         }
 
-        /** How many learners; learner 0 may trim. */
+        /** Sets the number of learners. Learner 0 is allowed to request trims. */
         public Builder learners(int count) {
             learners = count;
             return this;
         }
 
-        /** How many client-services. */
+        /** Sets the number of client-services. */
         public Builder clients(int count) {
             clients = count;
             return this;
         }
 
-        /** Sets a variable of every container, such as {@code PAXOS_TIMING_LEADERTIMEOUT}. */
+        /** Sets an environment variable in every container, such as {@code PAXOS_TIMING_LEADERTIMEOUT}. */
         public Builder environment(String name, String value) {
             environment.put(name, value);
             return this;
         }
 
         /**
-         * Says which images to take.
+         * Selects the images. The name of each image is the prefix, the node's role, a colon and the tag.
          *
-         * @param prefix what comes before the role, such as {@code registry.example/synod-}
-         * @param tag what comes after it
+         * @param prefix the part of the name before the role, such as {@code registry.example/synod-}
+         * @param tag the tag of the images
          */
         public Builder images(String prefix, String tag) {
             imagePrefix = prefix;
@@ -142,8 +145,8 @@ public final class SynodCluster implements AutoCloseable {
     /**
      * Where a value was decided.
      *
-     * @param instance the instance
-     * @param node the client-service that took it
+     * @param instance the instance at which the value was decided
+     * @param node the client-service that took the value
      */
     public record Place(long instance, String node) {}
 
@@ -184,7 +187,10 @@ public final class SynodCluster implements AutoCloseable {
         submit(FIRST_VALUE);
     }
 
-    /** The token that HTTP asks for, of an operator: the value of a header {@code Authorization: Bearer TOKEN}. */
+    /**
+     * Returns the token for HTTP calls, which has the role of an operator. Send it in the header
+     * {@code Authorization: Bearer TOKEN}.
+     */
     public String token() {
         return token;
     }
@@ -208,17 +214,20 @@ public final class SynodCluster implements AutoCloseable {
         return containers.keySet().stream().filter(node -> ContainerPlan.role(node).equals(role)).toList();
     }
 
-    /** The network that the cluster is in, for a test's own containers; there a node is reached by its name. */
+    /**
+     * Returns the cluster's network, which a test's own containers can join. Inside that network, a node's name is its
+     * host name.
+     */
     public Network network() {
         return network;
     }
 
-    /** Returns where, within the network, a node is asked over HTTP, as {@code name:port}. */
+    /** Returns a node's HTTP address inside the cluster's network, as {@code name:port}. */
     public static String addressInside(String node) {
         return node + ":" + ContainerPlan.httpPort(node);
     }
 
-    /** Returns where this host asks a node over HTTP; it changes when the node is restarted. */
+    /** Returns the HTTP address at which this host reaches a node. The address changes when the node is restarted. */
     public URI http(String node) {
         return addresses.computeIfAbsent(node, this::mapped);
     }
@@ -242,7 +251,8 @@ public final class SynodCluster implements AutoCloseable {
     /**
      * Submits a value and waits until it is decided and delivered.
      *
-     * @throws IllegalStateException if the client-service answers that it is refused, or that its outcome is unknown
+     * @throws IllegalStateException if the client-service answers that the value was refused, or that its outcome is
+     *     unknown
      */
     public Place submit(String client, String value) {
         HttpResponse<String> answer = post(client, "/api/values", "text/plain", value);
@@ -275,7 +285,10 @@ public final class SynodCluster implements AutoCloseable {
                 () -> state(learner, "learner").path("delivered").asLong(-1) >= instance);
     }
 
-    /** Returns what a role of a node shows at {@code /actuator/paxos}; nothing when the node does not answer. */
+    /**
+     * Returns the state that a node shows for one of its roles at {@code /actuator/paxos}. If the node does not answer,
+     * the result is Jackson's missing node.
+     */
     public JsonNode state(String node, String role) {
         try {
             HttpResponse<String> answer = get(node, "/actuator/paxos");
@@ -316,32 +329,36 @@ public final class SynodCluster implements AutoCloseable {
         docker().killContainerCmd(container(node).getContainerId()).exec();
     }
 
-    /** Starts a node that was killed or stopped, with the volume that it had, and waits until it lives. */
+    /** Starts a killed or stopped node with its existing volume, and waits until its liveness check passes. */
     public void start(String node) {
         docker().startContainerCmd(container(node).getContainerId()).exec();
         awaitAlive(node);
     }
 
-    /** Ends a node's process in order, starts it again, with the volume that it had, and waits until it lives. */
+    /**
+     * Shuts a node down cleanly, starts it again with its existing volume, and waits until its liveness check passes.
+     */
     public void restart(String node) {
         docker().restartContainerCmd(container(node).getContainerId()).exec();
         awaitAlive(node);
     }
 
-    /** Replaces a node by a new container with an empty volume, and waits until it lives. */
+    /** Replaces a node with a new container that has an empty volume, and waits until its liveness check passes. */
     public void replace(String node) {
         GenericContainer<?> container = container(node);
         container.stop();
         container.start();
     }
 
-    /** Cuts a node off: it reaches nobody, and is reached by nobody, this test included. */
+    /**
+     * Disconnects a node from the network. The node reaches no other node, and neither they nor this test can reach it.
+     */
     public void cut(String node) {
         docker().disconnectFromNetworkCmd().withNetworkId(network.getId())
                 .withContainerId(container(node).getContainerId()).exec();
     }
 
-    /** Ends a cut, and waits until the node is reached. */
+    /** Reconnects a node that was cut off, and waits until the node answers. */
     public void heal(String node) {
         docker().connectToNetworkCmd().withNetworkId(network.getId()).withContainerId(container(node).getContainerId())
                 .withContainerNetwork(new ContainerNetwork().withAliases(node)).exec();

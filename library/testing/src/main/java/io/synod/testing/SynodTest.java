@@ -10,8 +10,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives each test of JUnit a fresh {@link TestCluster}. A test, and the methods that run before and after each test, get it by a
- * parameter of that type, and its first client by one of the type {@link Synod}.
+ * Gives each JUnit test a fresh {@link TestCluster}. A test gets the cluster by declaring a parameter of type
+ * {@code TestCluster}, and gets the cluster's first client by declaring a parameter of type {@link Synod}. The methods
+ * that run before and after each test can declare the same parameters.
  *
  * <pre>{@code
  * @SynodTest(members = 3)
@@ -28,6 +29,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SynodExtension.class)
 public @interface SynodTest {
 
-    /** How many members the cluster has, 1 to 9. An annotation at a method wins over one at its class. */
+    /** How many members the cluster has, 1 to 9. An annotation on a method overrides the one on its class. */
     int members() default 1;
 }

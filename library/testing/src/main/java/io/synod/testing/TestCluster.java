@@ -19,11 +19,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A fresh cluster inside the test's process, whose members can be killed, halted and cut off. It opens no port, so any number
- * run side by side. Its members are real replicas with stores in a temporary directory, which closing deletes. They are
- * numbered from 0; a number that no member has is refused by {@link IllegalArgumentException}. Thread-safe.
+ * A fresh cluster inside the test's process, whose members can be killed, paused and cut off. The cluster opens no
+ * port, so any number of clusters can run side by side. Its members are real replicas. Their stores are in a temporary
+ * directory, which {@link #close} deletes. Members are numbered from 0, and a method throws
+ * {@link IllegalArgumentException} for a number that no member has. Thread-safe.
  *
- * <p>{@link SynodTest} gives one to each test of JUnit, and {@link AutoConfigureSynod} to a test of Spring.
+ * <p>{@link SynodTest} gives such a cluster to each JUnit test, and {@link AutoConfigureSynod} gives one to a Spring
+ * test.
  */
 public final class TestCluster implements AutoCloseable {
 
@@ -42,7 +44,7 @@ public final class TestCluster implements AutoCloseable {
         this.synod = connect();
     }
 
-    /** Starts a cluster of 1 to 9 members. One of three goes on while one member is away. */
+    /** Starts a cluster of 1 to 9 members. A cluster of three members keeps working while one of them is down. */
     public static TestCluster start(int members) {
         return start(members, Map.of());
     }
@@ -73,17 +75,23 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** The cluster's first client, as {@link #connect} makes one. */
+    /** Returns the cluster's first client, which is like those that {@link #connect} returns. */
     public Synod synod() {
         return synod;
     }
 
-    /** Returns another client, as another process of the application has. It outlives any member, and closes with the cluster. */
+    /**
+     * Returns a new client, which plays the part of another process of the application. The client does not depend on
+     * any one member, and is closed when the cluster is closed.
+     */
     public Synod connect() {
         return closedWithCluster(replicas.connect());
     }
 
-    /** As {@link #connect}, but the client is cut off whenever this member is, together with it. */
+    /**
+     * Returns a new client as {@link #connect} does, but places it beside a member. In a partition, the client is
+     * always on the same side as that member.
+     */
     public Synod connectBeside(int member) {
         return closedWithCluster(replicas.connectBeside(member));
     }
@@ -93,28 +101,34 @@ public final class TestCluster implements AutoCloseable {
         return client;
     }
 
-    /** Ends a member without a goodbye to the others. It keeps its stores. A member that is down stays down. */
+    /**
+     * Stops a member abruptly, without notifying the other members. The member keeps its stores. The call does nothing
+     * if the member is already down.
+     */
     public void kill(int member) {
         replicas.kill(member);
     }
 
-    /** Starts a killed member on its stores. A member that runs is killed first. */
+    /** Starts a killed member again with its stores. If the member is running, it is killed first. */
     public void restart(int member) {
         replicas.kill(member);
         replicas.start(member);
     }
 
-    /** Halts a member, as a long pause of its collector would, until it is resumed or killed. */
+    /** Pauses a member, as a long garbage collection would, until the member is resumed or killed. */
     public void pause(int member) {
         replicas.setPaused(member, true);
     }
 
-    /** Lets a halted member go on. It then finds what was sent to it meanwhile. */
+    /** Resumes a paused member. The member then receives what was sent to it during the pause. */
     public void resume(int member) {
         replicas.setPaused(member, false);
     }
 
-    /** Cuts members and the clients beside them off from all others, in place of any former partition. */
+    /**
+     * Cuts the given members, and the clients beside them, off from all other members and clients. This partition
+     * replaces any earlier one.
+     */
     public void partition(int... members) {
         replicas.partition(IntStream.of(members).boxed().collect(Collectors.toSet()));
     }
@@ -125,9 +139,9 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until a member leads that is neither halted nor cut off, and returns it.
+     * Waits until the cluster has a leader that is neither paused nor cut off, and returns that member's number.
      *
-     * @throws SynodException if none does within 30 seconds
+     * @throws SynodException if there is no such leader within 30 seconds
      */
     public int leader() {
         long deadline = System.nanoTime() + ELECTION_MAX.toNanos();

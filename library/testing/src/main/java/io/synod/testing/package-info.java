@@ -1,4 +1,7 @@
-/** A cluster in containers, for the tests of applications that use one. */
+/**
+ * Support for the tests of applications: a cluster inside the test's process, a cluster in containers, and a simulation
+ * of replicated objects.
+ */
 @NullMarked
 package io.synod.testing;
 
