@@ -102,7 +102,7 @@ public final class Append<T> {
     public Append<T> ifUnchanged(History<?> history) {
         if (history.streams().isEmpty()) {
             throw new IllegalArgumentException(
-                    "a condition is about named streams, and this history is of the whole log");
+                    "a condition needs named streams, but this history was read from the whole log");
         }
         Append<T> append = this;
         for (String stream : history.streams()) {

@@ -26,7 +26,8 @@ public final class CommandContext {
         CommandScope scope = CommandScope.current();
         if (scope == null) {
             throw new IllegalStateException(
-                    "no copy runs a command on this thread; in a test, call the object through LocalCopy or a test cluster");
+                    "no copy of a replicated object is running a command on this thread; in "
+                            + "a test, call the object through LocalCopy or a test cluster");
         }
         return scope;
     }

@@ -45,7 +45,7 @@ public record Position(String log, long instance, int index) {
      */
     public boolean isBefore(Position other) {
         if (!log.equals(other.log)) {
-            throw new IllegalArgumentException(this + " and " + other + " are positions of two logs");
+            throw new IllegalArgumentException(this + " and " + other + " are positions of two different logs");
         }
         return instance < other.instance || instance == other.instance && index < other.index;
     }

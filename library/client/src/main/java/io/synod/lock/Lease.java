@@ -96,7 +96,7 @@ public final class Lease implements AutoCloseable {
         }
         if (isOld) {
             throw new SynodException(
-                    "the lease of '" + key + "', " + leaseMillis + " ms, is over before the cluster has confirmed it");
+                    "the lease of '" + key + "', " + leaseMillis + " ms, ran out before the cluster confirmed it; use a longer lease");
         }
         return !over;
     }

@@ -107,7 +107,7 @@ public final class Locks implements AutoCloseable {
             throws InterruptedException {
         long leaseMillis = lease.toMillis();
         if (leaseMillis < 1) {
-            throw new IllegalArgumentException("a lease has at least a millisecond, not " + lease);
+            throw new IllegalArgumentException("a lease must last at least a millisecond, not " + lease);
         }
         long deadlineNanos = System.nanoTime() + Math.clamp(wait.toNanos(), 0, Long.MAX_VALUE / 2);
         while (true) {

@@ -120,7 +120,7 @@ public final class LogMessageHandler<T> extends AbstractMessageHandler {
         for (Object name : named) {
             if (!(name instanceof CharSequence)) {
                 throw new MessageDeliveryException(message,
-                        "the header " + STREAMS + " has " + name + "; must have names of streams as text");
+                        "the header " + STREAMS + " has " + name + "; it must hold the names of streams as text");
             }
             names.add(name.toString());
         }

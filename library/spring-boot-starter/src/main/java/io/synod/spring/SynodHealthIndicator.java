@@ -19,7 +19,7 @@ final class SynodHealthIndicator extends AbstractHealthIndicator {
     private final Supplier<Stream<HealthPart>> parts;
 
     SynodHealthIndicator(Synod synod, Supplier<Stream<HealthPart>> parts) {
-        super("the cluster does not tell how far the log is");
+        super("the cluster does not report where the log ends");
         this.synod = synod;
         this.parts = parts;
     }

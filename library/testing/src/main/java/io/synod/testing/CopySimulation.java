@@ -132,7 +132,7 @@ public final class CopySimulation<T> {
 
     private SimulatedCode<T> code() {
         if (calls.isEmpty()) {
-            throw new IllegalStateException("calls(...) must say what is called");
+            throw new IllegalStateException("the simulation has no calls; add at least one with calls(...)");
         }
         return new SimulatedCode<>(type, copies, calls);
     }

@@ -236,7 +236,7 @@ public final class SynodCluster implements AutoCloseable {
         Ports.Binding[] bindings = docker().inspectContainerCmd(container(node).getContainerId()).exec()
                 .getNetworkSettings().getPorts().getBindings().get(ExposedPort.tcp(ContainerPlan.httpPort(node)));
         if (bindings == null || bindings.length == 0) {
-            throw new IllegalStateException(node + " is not reached: it is stopped, or cut off");
+            throw new IllegalStateException(node + " cannot be reached: it is stopped or cut off");
         }
         return URI.create("http://" + container(node).getHost() + ":" + bindings[0].getHostPortSpec());
     }

@@ -23,7 +23,8 @@ final class SynodExtension implements ParameterResolver, AfterEachCallback {
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         if (context.getTestMethod().isEmpty()) {
             throw new ParameterResolutionException("each test has a cluster of its own, so only a test and its"
-                    + " @BeforeEach and @AfterEach methods can ask for it; TestCluster.start gives one for a class");
+                    + " @BeforeEach and @AfterEach methods can ask for it; to share a "
+                    + "cluster among the tests of a class, use TestCluster.start");
         }
         ExtensionContext.Store store = context.getStore(NAMESPACE);
         TestCluster cluster = store.get(TestCluster.class, TestCluster.class);

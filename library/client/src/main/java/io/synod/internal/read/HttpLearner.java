@@ -77,7 +77,7 @@ public record HttpLearner(ServiceCalls calls, PeerAddress address) implements Le
     public long firstInstance() throws IOException {
         String first = find(FIRST, "/api/values?limit=1");
         if (first == null) {
-            throw new IOException("it gives no page of the log");
+            throw new IOException("its answer is not a page of the log");
         }
         return Long.parseLong(first);
     }
@@ -99,7 +99,8 @@ public record HttpLearner(ServiceCalls calls, PeerAddress address) implements Le
             case HttpURLConnection.HTTP_NOT_FOUND -> new Newest.None();
             case HttpURLConnection.HTTP_CONFLICT -> new Newest.KeepsNothing();
             case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN -> throw new Failure(
-                    address + " refuses the token of the cluster file (synod.token-file), or needs one, to give snapshots");
+                    address + " gives no snapshots, because the token of the cluster "
+                            + "file (synod.token-file) is missing or was refused");
             default -> throw answers(answer.statusCode());
         };
     }
@@ -120,7 +121,7 @@ public record HttpLearner(ServiceCalls calls, PeerAddress address) implements Le
                         HttpResponse.BodyHandlers.ofByteArray());
         String log = answer.headers().firstValue("Synod-Log").orElse("");
         if (answer.statusCode() != HttpURLConnection.HTTP_OK || !log.matches("[0-9a-f]{16}")) {
-            throw new IOException(address + " answers " + answer.statusCode() + " to the question for a snapshot");
+            throw new IOException(address + " answers " + answer.statusCode() + " to the request for a snapshot");
         }
         return new Loaded(new LogId(Long.parseUnsignedLong(log, 16)), answer.body());
     }

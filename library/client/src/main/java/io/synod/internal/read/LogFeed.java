@@ -309,7 +309,7 @@ public final class LogFeed implements AutoCloseable {
     private void ended(Disconnection end, Consumer consumer) {
         consumer.disconnected(end);
         switch (end.code()) {
-            case 400, 401, 403, 404 -> throw new Failure("the learner refuses to be read: " + end.reason());
+            case 400, 401, 403, 404 -> throw new Failure("the learner refuses the request to read: " + end.reason());
             case OTHER_LOG, HTTP_OTHER_LOG, GONE -> {
                 if (lacking.isEmpty()) {
                     lackingNanos = System.nanoTime();

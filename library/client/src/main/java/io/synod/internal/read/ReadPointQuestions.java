@@ -63,7 +63,7 @@ public final class ReadPointQuestions {
             return ask(attempt + 1);
         }
         return CompletableFuture.failedFuture(failure instanceof TimeoutException
-                ? new Failure("too few acceptors tell how far the log is", failure)
+                ? new Failure("too few acceptors have reported where the log ends", failure)
                 : failure);
     }
 

@@ -51,8 +51,9 @@ public final class CommandScope {
         long millis = machine.time().millis();
         if (millis == 0) {
             throw new IllegalStateException(
-                    "the log has no time yet. It has one at protocol level 3 (synod upgrade), when all"
-                            + " servers run this version, and the clocks of a majority of the acceptors agree within a second");
+                    "the log has no time yet. It gets a time once the cluster is at "
+                            + "protocol level 3 (synod upgrade), all servers run this version, and "
+                            + "the clocks of a majority of the acceptors agree within a second");
         }
         return millis;
     }
@@ -78,8 +79,8 @@ public final class CommandScope {
                     "a timer's delay is " + delay + "; must be at most " + DELAY_MAX.toDays() + " days");
         }
         if (!type.isAssignableFrom(machine.copy().type())) {
-            throw new IllegalArgumentException("a timer calls its own object, a "
-                    + machine.copy().type().getSimpleName() + ", and no " + type.getSimpleName());
+            throw new IllegalArgumentException("a timer must call its own object, which is a "
+                    + machine.copy().type().getSimpleName() + ", not a " + type.getSimpleName());
         }
         // A key that cannot be stored is refused now, and not by a later snapshot.
         new StateWriter().writeText(key);

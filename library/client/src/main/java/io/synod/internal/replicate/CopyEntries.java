@@ -240,7 +240,7 @@ final class CopyEntries implements ObjectMachine.Observer {
             return false;
         }
         log.log(System.Logger.Level.WARNING, () -> "This copy of '" + parts.name() + "' passes over the entry at "
-                + position() + ", as an operator has said");
+                + position() + ", as an operator has requested");
         write(() -> machine.skip(stamp));
         return true;
     }
@@ -273,7 +273,7 @@ final class CopyEntries implements ObjectMachine.Observer {
         CompletableFuture<Void> confirmed = parts.agreement().hold();
         if (wrongAt != 0) {
             call.completeExceptionally(
-                    new Failure.OutcomeUnknown("this copy differs from the others, at which the command has run"));
+                    new Failure.OutcomeUnknown("this copy differs from the others; the command has run at the other copies"));
         } else if (confirmed == null) {
             call.complete(result);
         } else {
@@ -286,7 +286,8 @@ final class CopyEntries implements ObjectMachine.Observer {
 
     private Throwable explained(Throwable failure) {
         return failure instanceof TimeoutException ? new Failure.OutcomeUnknown("the command has run at this copy of '"
-                + parts.name() + "', but the cluster does not answer whether it had the same outcome at the others")
+                + parts.name() + "', but the cluster does not answer, so it is unknown whether "
+                + "the command had the same outcome at the other copies")
                 : failure;
     }
 

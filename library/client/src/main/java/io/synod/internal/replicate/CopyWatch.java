@@ -199,7 +199,8 @@ final class CopyWatch {
 
     private void differ(long instance) {
         parts.status().warn(CopyStatus.Concern.DIFFERS, "differs from the other copies at instance " + instance
-                + ", and loads their state. A command depends on something that is not the same in all processes, or has thrown only here");
+                + ", and loads their state. Either a command depends on something that is not "
+                + "the same in all processes, or a command has thrown only at this copy");
         entries.outdate(instance);
         parts.gate().close();
         parts.agreement().abandon(new Failure.OutcomeUnknown(String.valueOf(parts.status().whyUnavailable())));
@@ -216,7 +217,7 @@ final class CopyWatch {
         if (now - advancedNanos > patienceNanos) {
             parts.gate().failBefore(now - patienceNanos, () -> new Failure.Refused(RefusalReason.NOT_SENT,
                     Objects.requireNonNullElse(parts.status().whyUnavailable(), "this copy of '" + parts.name()
-                            + "' has not loaded its state until the deadline, because " + whyLate(now))
+                            + "' has not loaded its state before the deadline, because " + whyLate(now))
                             + "; the call has not run"));
         }
     }

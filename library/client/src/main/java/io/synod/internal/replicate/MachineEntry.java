@@ -125,7 +125,7 @@ final class MachineEntry {
             case FAREWELL -> new Notice.Farewell();
             default -> {
                 if (!startsWith(value, quietHead)) {
-                    throw new IllegalArgumentException("it is of a later version of this library");
+                    throw new IllegalArgumentException("it was written by a later version of this library");
                 }
                 yield null;
             }

@@ -42,7 +42,7 @@ public final class ObjectAdmin {
             }
         }
         throw new Failure.OutcomeUnknown("no snapshot of '" + name + "' has come within " + wait.toSeconds()
-                + " s. Only a running copy can take one; the application's log says why it does not");
+                + " s. Only a running copy can take one; the application's log says why its copy took none");
     }
 
     /** Drops the object's state, and stops its copies; returns the instance. */

@@ -222,7 +222,7 @@ public final class ObjectCopy<T> {
         }
         byte[] bytes = out.toByteArray();
         if (!version.additions().isEmpty() && !arrivesWhole(version, bytes, call)) {
-            throw notActive(version, "all that the arguments of " + name + " hold (new are "
+            throw notActive(version, "everything that the arguments of " + name + " hold (the new parts are "
                     + String.join(", ", version.additions()) + ")");
         }
         return bytes;
@@ -268,7 +268,7 @@ public final class ObjectCopy<T> {
         }
         if (!called.has(signature)) {
             throw new IllegalStateException("the log has the command '" + name
-                    + "' with other parameters than this copy's " + called.signatureText());
+                    + "' with parameters that differ from those of this copy's " + called.signatureText());
         }
         return new Invocation(called, called.readArguments(in));
     }

@@ -253,7 +253,7 @@ public final class ObjectMachine<T> {
     public @Nullable String whyNotFirst() {
         int number = copy.schema().number();
         return !hasFormerState || number == 1 ? null
-                : "the object's state is of a library without versions, and counts as version 1. Version " + number
+                : "the object's state was written by a library without versions, and counts as version 1. Version " + number
                         + " would take it over without a migration: run the unchanged class with this library first";
     }
 
@@ -277,7 +277,8 @@ public final class ObjectMachine<T> {
                     + schema.number() + ", because it lacks "
                     + (lacked.isEmpty() ? "a Migration" : String.join(", ", lacked))
                     + ". Have a process of version " + schema.number()
-                    + " store a snapshot first. If learners have no disk, keep the migration and what it reads");
+                    + " store a snapshot first. If learners have no disk, keep the "
+                    + "migration and the fields that it reads in the class");
         }
     }
 

@@ -61,7 +61,8 @@ public final class Operation {
             throw new IllegalArgumentException("the command '" + name + "' is stored with the parameters "
                     + stored.parameters() + ", and is "
                     + own.signatureText()
-                    + " here. Parameters cannot change: add a command of another name, or take a record, which may grow");
+                    + " here. Parameters cannot change: add a command of another name, or use a "
+                    + "record as the parameter, since a record can get new components");
         }
         for (int i = 0; i < own.parameters.size(); i++) {
             parameters.add(evolution.bind(own.parameters.get(i), stored.parameters().get(i),

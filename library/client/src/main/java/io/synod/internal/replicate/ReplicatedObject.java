@@ -304,7 +304,8 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     private void awaitConfirmation(CompletableFuture<Void> confirmed) {
         if (!await(confirmed.thenApply(none -> true).completeOnTimeout(false, deadlineNanos, TimeUnit.NANOSECONDS))) {
             throw new Failure("a command has thrown at this copy of '" + parts.name()
-                    + "', and the cluster does not answer whether it has at the others too");
+                    + "', and the cluster does not answer, so it is unknown "
+                    + "whether the command has thrown at the other copies too");
         }
     }
 

@@ -115,15 +115,15 @@ final class SnapshotStore {
         }
         String silent = first.silent == null ? answers.silent : first.silent;
         if (silent != null) {
-            throw new IOException("whether there is a snapshot of '" + name + "' is not known: " + silent);
+            throw new IOException("it is not known whether there is a snapshot of '" + name + "': " + silent);
         }
         boolean kept = first.diskless == 0;
         // Only a person can tell an object that is new from one whose snapshots were lost.
         throw new Failure.LogGone(
                 "the beginning of the log is not retained any more, and there is no snapshot of '" + name
                         + (kept ? "'" : "', since learners keep none (paxos.learner.storage=memory)")
-                        + ": its state cannot be made again"
-                        + (kept ? ". If it is new, say so once: " + learners.get(0).howToStore(name, NEW_OBJECT) : ""));
+                        + ": the object's state cannot be rebuilt"
+                        + (kept ? ". If the object is new, declare that once with this call: " + learners.get(0).howToStore(name, NEW_OBJECT) : ""));
     }
 
     /** Returns the positions of the entries that operators have had skipped, as some learners know them. */

@@ -51,7 +51,8 @@ public final class FormerSnapshots {
                 throw new IllegalArgumentException("the snapshot has '" + description + "', and "
                         + object.getClass().getSimpleName() + " has "
                         + (field == null ? "no such field" : "'" + field + "'")
-                        + ". The snapshot is of a library without versions: run the unchanged class with this library first");
+                        + ". The snapshot was written by a library without versions: "
+                        + "run the unchanged class with this library first");
             }
             field.set(object, field.codec().read(in, field.get(object)));
         }

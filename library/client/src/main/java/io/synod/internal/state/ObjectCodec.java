@@ -124,7 +124,7 @@ final class ObjectCodec extends SharedCodec {
         out.writeHead(stored().layout(), !isFixed);
         if (value.getClass() != type) {
             throw new IllegalArgumentException("a " + value.getClass().getName() + " stands where a " + type.getName()
-                    + " is declared; a sealed type or a record can be stored");
+                    + " is declared; to store subclasses, declare a sealed type, or else use a record");
         }
         Order order = order(out.isGraph());
         out.deeperInObject(() -> {

@@ -59,7 +59,7 @@ public final class ObjectState {
             fields.values().forEach(field -> initials.put(field, initialOf(field)));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("the state of " + object.getClass().getSimpleName()
-                    + " cannot be stored: " + e.getMessage() + ". A transient field is no part of it", e);
+                    + " cannot be stored: " + e.getMessage() + ". To leave a field out of the state, make it transient", e);
         }
     }
 
@@ -113,7 +113,8 @@ public final class ObjectState {
             if (!additions.contains(field) && !Collections.disjoint(held, initial.changeable)) {
                 throw new IllegalArgumentException("the new field " + object.getClass().getSimpleName() + "."
                         + added.name() + " begins with an object that the field " + field.name()
-                        + " holds too. Give it a value of its own, or let it begin with null and set it in a migration");
+                        + " holds too. Give the new field a value of its own, or "
+                        + "let it begin with null and set it in a migration");
             }
         });
     }
@@ -181,7 +182,8 @@ public final class ObjectState {
         if (Fingerprint.ofState(version.codec, trial) != fingerprint) {
             throw new IllegalArgumentException(
                     "the state does not come back as it was: a record's constructor or a codec changes"
-                            + " what it is given, or an element of a set or a key of a map was changed while it was in there");
+                            + " what it is given, or an element of a set or a key of a "
+                            + "map was changed while it was in that set or map");
         }
     }
 

@@ -121,7 +121,7 @@ public final class StateCodecs {
         if (type.getSuperclass() != Object.class && type.getSuperclass() != null
                 && (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type))) {
             throw new IllegalArgumentException(
-                    where + ": " + type.getName() + " is a collection of its own kind; declare it by its interface,"
+                    where + ": " + type.getName() + " is a custom collection class; declare it by its interface,"
                             + " or name a codec for it by @StoredBy");
         }
         ObjectCodec codec = new ObjectCodec(type);

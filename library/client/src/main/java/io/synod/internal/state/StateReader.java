@@ -170,7 +170,7 @@ public final class StateReader {
     private int asCount(long count) {
         if (count < 0 || count > end - at) {
             throw new IllegalArgumentException(
-                    "there are " + (end - at) + " bytes left, which hold no " + count + " more");
+                    "there are " + (end - at) + " bytes left, which is too few for " + count + " more");
         }
         return (int) count;
     }
@@ -219,7 +219,7 @@ public final class StateReader {
         }
         if (layouts == 0 ? !isAtEnd() : end - at != Long.BYTES || readLong() != layouts) {
             throw new IllegalArgumentException(
-                    "a record or class in it had other components, or another order of them, than it has here");
+                    "a record or class in it was stored with other components than it has here, or in another order");
         }
     }
 

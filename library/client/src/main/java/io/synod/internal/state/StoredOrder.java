@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 sealed interface StoredOrder {
 
-    String ADVICE = "sort in natural or reverse order, or make it in a constructor without arguments";
+    String ADVICE = "sort in natural or reverse order, or create the collection in a constructor without arguments";
 
     @SuppressWarnings("unchecked") // nothing is put in but what the application does
     static Object of(Object ordered) {

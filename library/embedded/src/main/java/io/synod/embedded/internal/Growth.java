@@ -48,7 +48,8 @@ final class Growth {
         if (members.number() > 1 || members.acceptors().size() > 1
                 || members.acceptors().getFirst().id() != node.core().description().id()) {
             if (members.acceptors().size() == 1) {
-                log.warn("The log has one member, though more are listed; 'synod members add' adds them: {}", others);
+                log.warn("The log has only one member, although more are listed; "
+                        + "run 'synod members add' to add the others: {}", others);
             }
             tries.close();
             return;

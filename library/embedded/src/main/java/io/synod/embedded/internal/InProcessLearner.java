@@ -127,7 +127,8 @@ final class InProcessLearner implements LearnerCalls {
     public String howToStore(String object, String text) throws IOException {
         return "echo " + text + " | curl -fsS -T - 'http://MEMBER/api/checkpoints/" + learner().log().last() + "?name="
                 + URLEncoder.encode(object, StandardCharsets.UTF_8)
-                + "' at a member's HTTP port, with an operator's token where it needs one. A single node has that port as member(0, \"127.0.0.1:7500\")";
+                + "' at a member's HTTP port, with an operator's token where it needs one. To give "
+                + "a single node such a port, start it as member(0, \"127.0.0.1:7500\")";
     }
 
     @Override

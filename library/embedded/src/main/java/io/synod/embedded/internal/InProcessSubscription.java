@@ -66,7 +66,7 @@ final class InProcessSubscription implements LearnerCalls.Subscription, Subscrib
             room.release();
         } else if (next != null && learner.isCatchingUp()) {
             // What is gone here may be about to come as a snapshot, so the reader must not give up yet.
-            return new Disconnection(Disconnection.BROKEN, "the learner takes the log from another one");
+            return new Disconnection(Disconnection.BROKEN, "the learner is catching up from another learner");
         }
         return next;
     }

@@ -116,7 +116,7 @@ public final class SimulatedLog {
         } else if (entry.outcome != outcome) {
             throw failure(position,
                     text.equals(entry.text)
-                            ? who + " came to another outcome than another copy at " + entry.call
+                            ? who + " and another copy had different outcomes at " + entry.call
                                     + ", or at a timer before it"
                             : who + " " + text + " for " + entry.call + ", where another copy " + entry.text);
         }
@@ -128,7 +128,7 @@ public final class SimulatedLog {
         CallResult result = run(() -> copy.machine().query(call), call.toString(), position, who);
         if (before != stateOf(copy)) {
             throw failure(position,
-                    who + " changed its state by the query " + call + "; what changes something must be a command");
+                    who + " changed its state by the query " + call + "; a method that changes the state must be a command");
         }
         queries.add(new Answered(copy.code(), call, position, copy.machine().hashOf(call, result),
                 who + " " + textOf(result)));
@@ -218,16 +218,18 @@ public final class SimulatedLog {
 
     AssertionError failure(int position, String what) {
         StringBuilder text = new StringBuilder("seed ").append(seed).append(": ").append(what)
-                .append("\nThe commands before it, the last one last:");
+                .append("\nThe commands before the failure, oldest first:");
         int last = Math.min(position, entries.size() - 1);
         for (int i = Math.max(0, last - LISTED + 1); i <= last; i++) {
             text.append("\n  ").append(i + 1).append(". ").append(entries.get(i).call).append(' ')
                     .append(entries.get(i).text);
         }
         text.append(
-                "\nEvery copy must come to the same from the same commands: no clock, no random numbers, nothing static, no file, ")
-                .append("and no order of a HashMap or HashSet. Newer code behaves as the active version does until it is activated. .seed(")
-                .append(seed).append(") runs this alone.");
+                "\nEvery copy must reach the same state and results from the same commands, so a "
+                        + "command may use no clock, no random numbers, nothing static, no file, ")
+                .append("and no order of a HashMap or HashSet. Newer code must behave like the "
+                        + "active version until its own version is activated. Calling .seed(")
+                .append(seed).append(") repeats only this run.");
         return new AssertionError(text.toString());
     }
 

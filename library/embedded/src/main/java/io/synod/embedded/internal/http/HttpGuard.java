@@ -70,7 +70,7 @@ final class HttpGuard {
                 .map(address -> address.host().toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
         if (tokens == null && !open && !sealed) {
             throw TOKENS_FILE.refuse(null, "without a cluster key, HTTP beyond the loopback needs tokens; "
-                    + ALLOW_OPEN_HTTP + "=true allows it without, in a network that you trust");
+                    + ALLOW_OPEN_HTTP + "=true allows HTTP without tokens, in a network that you trust");
         }
         if (tokens != null && properties.find(HTTP_TOKEN_FILE) == null && !sealed
                 && description.layout().learners() > 1) {
@@ -80,7 +80,7 @@ final class HttpGuard {
         if (open && !loopback) {
             log.warn("HTTP asks for no token: anyone who reaches this member can read the log and change the members");
         } else if (tokens != null && !loopback && !encrypted) {
-            log.warn("HTTP is not encrypted: anyone who sees it on its way can read tokens and values");
+            log.warn("HTTP is not encrypted: anyone who sees the traffic can read tokens and values");
         }
     }
 
@@ -128,7 +128,7 @@ final class HttpGuard {
             }
             log.warn("{} {} has failed", exchange.head().method(), exchange.head().target().split("\\?")[0], e);
             refusal = new ProblemException(HttpURLConnection.HTTP_INTERNAL_ERROR, ProblemType.UNAVAILABLE,
-                    "the call has failed; the member's log has more");
+                    "the call has failed; the member's log has the details");
         }
         if (exchange.status() != 0) {
             throw new IOException("the answer breaks off", refusal);
@@ -150,7 +150,7 @@ final class HttpGuard {
         String host = Objects.requireNonNullElse(head.header("Host"), "").replaceFirst(":[0-9]*$", "");
         if (open && !HostNames.isNobodyElses(host) && !ownHosts.contains(host.toLowerCase(Locale.ROOT))) {
             throw new ProblemException(HttpURLConnection.HTTP_FORBIDDEN, ProblemType.FOREIGN_HOST, "this member is not"
-                    + " called '" + host + "': call it by localhost, by a number or by its name among the members");
+                    + " called '" + host + "': call it by localhost, by an IP address or by its name in the list of members");
         }
     }
 
@@ -169,7 +169,7 @@ final class HttpGuard {
         String source = exchange.connection().source();
         if (!tries.mayTry(source, System.nanoTime())) {
             throw new ProblemException(TOO_MANY_REQUESTS, ProblemType.TOO_MANY_TRIES,
-                    "too many wrong tokens came from your address, and this is another: wait for a second");
+                    "too many wrong tokens came from your address, and this token is wrong too: wait for a second");
         }
         tries.failed(source, System.nanoTime());
         exchange.setHeader("WWW-Authenticate", "Bearer realm=\"synod\", error=\"invalid_token\"");

@@ -21,7 +21,7 @@ record JsonBody(JsonNode object) {
         try {
             JsonNode read = JsonMapper.shared().readTree(bytes);
             if (!read.isObject()) {
-                throw ProblemException.badRequest("the body must be an object of JSON");
+                throw ProblemException.badRequest("the body must be a JSON object");
             }
             return new JsonBody(read);
         } catch (JacksonException e) {

@@ -58,7 +58,7 @@ final class RequestBody extends InputStream {
 
     private void beginChunk() throws IOException {
         if (afterChunk && !RequestHead.line(in, LINE_BYTES_MAX).isEmpty()) {
-            throw new IOException("a chunk of the body is longer than it says");
+            throw new IOException("a chunk of the body is longer than its declared length");
         }
         Matcher chunk = CHUNK.matcher(RequestHead.line(in, LINE_BYTES_MAX));
         if (!chunk.matches()) {

@@ -65,7 +65,7 @@ final class ServerWebSocket implements SubscriberSocket {
                 || !"websocket".equalsIgnoreCase(exchange.requestHeader("Upgrade"))
                 || !"13".equals(exchange.requestHeader("Sec-WebSocket-Version"))) {
             throw ProblemException.badRequest(
-                    "this is a WebSocket, of version 13. GET /api/values reads the log without one");
+                    "this path needs a WebSocket of version 13. GET /api/values reads the log without a WebSocket");
         }
         Subscription subscription = subscribers.admit(exchange.head().query());
         String protocol = Stream.of(String.valueOf(exchange.requestHeader("Sec-WebSocket-Protocol")).split(","))
