@@ -27,6 +27,6 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new CommandFailure(ExitStatus.USAGE, "start it as synod run, the word run first");
+        throw new CommandFailure(ExitStatus.USAGE, "start this command as 'synod run', with the word run before all other arguments");
     }
 }

@@ -26,6 +26,6 @@ public final class SimulatePlaceholder implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new CommandFailure(ExitStatus.USAGE, "start it as ./synod simulate, the word simulate first");
+        throw new CommandFailure(ExitStatus.USAGE, "start this command as './synod simulate', with the word simulate before all other arguments");
     }
 }

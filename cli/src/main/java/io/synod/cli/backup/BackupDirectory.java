@@ -97,7 +97,7 @@ public final class BackupDirectory {
         for (Path own : List.of(learner, gathered, former)) {
             if (exists(own) && !isOfBackup(own)) {
                 throw new CommandFailure(ExitStatus.USAGE,
-                        own + " is in the way, and no backup has made it: move it, or name another directory");
+                        own + " is in the way, and was not created by a backup: move it, or name another directory");
             }
         }
         Path current = current();

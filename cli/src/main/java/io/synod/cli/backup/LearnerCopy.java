@@ -128,7 +128,7 @@ public final class LearnerCopy implements AutoCloseable {
             throw e;
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "the copy of " + rest.name()
-                    + " did not come whole, and the former backup is unchanged: " + CommandFailure.text(e), e);
+                    + " arrived incomplete, and the former backup is unchanged: " + CommandFailure.text(e), e);
         }
         FileSum came = FileSum.of(to);
         if (came.bytes() != listed.bytes()) {

@@ -54,7 +54,7 @@ public record Replacement(Loss loss, String words) {
                     "the former backup has files that no backup wrote, such as " + foreign.getFirst());
         }
         if (next.files().isEmpty()) {
-            return new Replacement(Loss.UNKNOWN, "the new backup is unchecked, and may lack some of the former one");
+            return new Replacement(Loss.UNKNOWN, "the new backup is unchecked, and may lack part of what the former backup holds");
         }
         // A jump to a peer's snapshot always leaves such a gap, and the store does not note that it has jumped.
         if (next.first() > note.continues().instance() + 1) {
@@ -64,7 +64,7 @@ public record Replacement(Loss loss, String words) {
         List<String> lacked = CheckpointFile.notSuperseded(former.present(), next.files().keySet());
         if (!lacked.isEmpty()) {
             return new Replacement(Loss.CHECKPOINTS, "the former backup has " + String.join(", ", lacked)
-                    + ", and the learner has no checkpoint of the same name that is as late");
+                    + ", and the learner has no checkpoint of the same name that is at least as recent");
         }
         return next.beginsAfter(note)
                 ? new Replacement(Loss.EXPIRED,

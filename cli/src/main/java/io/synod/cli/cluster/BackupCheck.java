@@ -64,7 +64,8 @@ public final class BackupCheck {
     public static BackupNote requireReadable(Backup backup, String called) throws IOException {
         if (!canRead()) {
             throw new CommandFailure(ExitStatus.FAILED, called
-                    + " lists no checksums, so only the learner's program can check it, which is not installed here");
+                    + " lists no checksums, so only the learner's program can "
+                    + "check it, and that program is not installed here");
         }
         Process reader = new ProcessBuilder(Installation.java().toString(), "-XX:+UseSerialGC",
                 "--enable-native-access=ALL-UNNAMED", "-cp", classPath(), READER, backup.path().toString())

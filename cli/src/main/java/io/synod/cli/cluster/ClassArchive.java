@@ -50,7 +50,7 @@ record ClassArchive(Path file, List<Path> classPath) {
             Path file = directory.resolve("services-" + fingerprint(classPath) + ".aot");
             ClassArchive archive = new ClassArchive(file, classPath);
             if (!Files.exists(file)) {
-                progress.line("preparing fast starts, once for a JDK and a set of libraries");
+                progress.line("preparing fast starts, which is done once for each JDK and set of libraries");
                 archive.make(directory);
             }
             return archive;

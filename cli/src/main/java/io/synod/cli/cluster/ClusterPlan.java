@@ -238,7 +238,7 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
         boolean replicas = layout.replicas();
         Integer portOffset = file.number(PORT_OFFSET);
         if (portOffset == null) {
-            throw new ConfigurationException(PORT_OFFSET, null, "this is no file that 'synod up' wrote");
+            throw new ConfigurationException(PORT_OFFSET, null, "this file was not written by 'synod up'");
         }
         // Throws where only a service knows it: who writes the file again would lose it.
         var _ = file.property(CONTINUES);

@@ -33,7 +33,7 @@ record Installation(Path lib, Path script, Path cache) {
     private static Path passed(String property) {
         String path = System.getProperty(property);
         if (path == null) {
-            throw new CommandFailure(ExitStatus.USAGE, "this command is started by the script synod");
+            throw new CommandFailure(ExitStatus.USAGE, "this command must be started by the script synod");
         }
         return Path.of(path);
     }

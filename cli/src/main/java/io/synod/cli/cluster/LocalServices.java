@@ -94,7 +94,7 @@ final class LocalServices {
         if (answer.wantsToken()) {
             throw new CommandFailure(ExitStatus.REFUSED, "the service at " + service + " asks for "
                     + (answer.status() == FORBIDDEN ? "another" : "a") + " token; " + ServiceCalls.TOKEN_FILE
-                    + " names the file with one of the role reader");
+                    + " must name a file with a token of the role reader");
         }
     }
 

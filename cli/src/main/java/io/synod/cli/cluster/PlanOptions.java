@@ -93,7 +93,8 @@ final class PlanOptions {
     private void requireEither() {
         if (replicas != null && (acceptors != null || proposers != null || learners != null)) {
             throw new CommandFailure(ExitStatus.USAGE,
-                    "--replicas stands for acceptors, proposers and learners; give either");
+                    "--replicas stands for acceptors, proposers and learners; "
+                            + "give either --replicas or the options for those roles");
         }
     }
 
@@ -118,7 +119,7 @@ final class PlanOptions {
         requireSame("--phase2", phase2, stopped.quorums().phase2(), orNewCluster);
         if (stopped.replicas() > 0 && (proposers != null || learners != null)) {
             throw new CommandFailure(ExitStatus.USAGE,
-                    "--proposers or --learners is given, but the cluster is one of replicas" + orNewCluster);
+                    "--proposers or --learners is given, but the cluster consists of replicas" + orNewCluster);
         }
         return new ClusterPlan(stopped.name(), stopped.acceptors(), or(proposers, stopped.proposers()),
                 or(learners, stopped.learners()), stopped.replicas(), or(portOffset, stopped.portOffset()),

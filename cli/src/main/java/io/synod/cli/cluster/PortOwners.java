@@ -34,7 +34,7 @@ final class PortOwners {
         List<String> taken = taken(plan, services);
         if (!taken.isEmpty()) {
             throw new CommandFailure(ExitStatus.FAILED, String.join("\nsynod: ", taken)
-                    + "\nsynod: stop what holds them, or start elsewhere with --port-offset N");
+                    + "\nsynod: stop the processes that hold these ports, or use other ports with --port-offset N");
         }
     }
 

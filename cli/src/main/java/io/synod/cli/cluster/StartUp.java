@@ -157,7 +157,7 @@ final class StartUp {
                     throw e;
                 }
                 // Without a token they can be started, and say nothing more.
-                progress.line("whether they vote is not known: " + e.getMessage());
+                progress.line("it is not known whether the acceptors vote: " + e.getMessage());
                 return List.of();
             }
             List<ServiceState> all = now.with(RoleType.ACCEPTOR);
@@ -227,7 +227,7 @@ final class StartUp {
         if (data.living(service) == null) {
             showLog(service);
             throw new CommandFailure(ExitStatus.FAILED,
-                    service + " ended while it started; its last lines stand above");
+                    service + " ended while it started; the last lines of its log are shown above");
         }
     }
 

@@ -72,7 +72,7 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() {
         if (ready) {
             if (watch != null) {
-                throw new CommandFailure(ExitStatus.USAGE, "--ready looks once; leave --watch out");
+                throw new CommandFailure(ExitStatus.USAGE, "--ready checks only once, so leave --watch out");
             }
             return tellWhetherReady().code();
         }
@@ -99,7 +99,7 @@ public final class StatusCommand implements Callable<Integer> {
         Path elsewhere = file;
         if (elsewhere != null) {
             if (spec.commandLine().getParseResult().hasMatchedOption("--data")) {
-                throw new CommandFailure(ExitStatus.USAGE, "--data and --cluster both say which cluster; give one");
+                throw new CommandFailure(ExitStatus.USAGE, "--data and --cluster both select a cluster; give only one of them");
             }
             ClusterFile cluster = ClusterOption.readElsewhere(elsewhere);
             DistantCluster distant =

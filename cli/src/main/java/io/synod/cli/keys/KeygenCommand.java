@@ -87,7 +87,7 @@ public final class KeygenCommand implements Callable<Integer> {
         Step taken = step;
         Path from = taken == null ? null : taken.from;
         if (id != null && taken != null && !taken.add) {
-            throw new CommandFailure(ExitStatus.USAGE, "--id is given, and no key is made; leave it out");
+            throw new CommandFailure(ExitStatus.USAGE, "--id is given, but this step makes no key; leave the option out");
         }
         if (from != null) {
             derive(from);
@@ -162,7 +162,7 @@ public final class KeygenCommand implements Callable<Integer> {
         int added = number(RotationStep.idAfter(present.id(), 1));
         if (!RotationStep.isLater(added, present.id())) {
             throw new CommandFailure(ExitStatus.USAGE, "--id is " + added + ", and " + target + " has " + present
-                    + "; a newer key has a later id, by which the steps are told apart: must be "
+                    + "; a newer key needs a higher id, because the ids tell the steps of a rotation apart: --id must be "
                     + RotationStep.laterIds(present.id()));
         }
         return KeyRing.of(present, SealKey.draw(added, new SecureRandom()));
@@ -172,7 +172,8 @@ public final class KeygenCommand implements Callable<Integer> {
         KeyRing ring = KeyFile.read(option, source);
         if (ring.scope() != KeyScope.CLUSTER) {
             throw new CommandFailure(ExitStatus.USAGE,
-                    source + " holds keys for clients, which follow from those of the cluster; name the file of these");
+                    source + " holds keys for clients, which are derived from the "
+                            + "cluster's keys; name the file with the cluster's keys");
         }
         return ring;
     }

@@ -30,7 +30,7 @@ final class LearnerAddress {
         } catch (IllegalArgumentException _) {
             // Refused below.
         }
-        throw new CommandFailure(ExitStatus.USAGE, "'" + text + "' is no learner; must be one of the ids "
+        throw new CommandFailure(ExitStatus.USAGE, "'" + text + "' is not a learner; must be one of the ids "
                 + learners.stream().map(NodeId::id).toList() + ", or a host:port such as 127.0.0.1:8800");
     }
 }

@@ -137,7 +137,7 @@ public final class ReaderThread implements AutoCloseable {
             int code = why.code();
             if (code < CLOSE_CODE_MIN) {
                 throw new CommandFailure(code == 400 ? ExitStatus.USAGE : ExitStatus.FAILED, "the learner at " + learner
-                        + " refuses to be read from " + feed.from() + ": HTTP status " + code + Rest.hint(code));
+                        + " refuses a read from " + feed.from() + ": HTTP status " + code + Rest.hint(code));
             }
             if (code == BROKEN && !wasAnswered) {
                 throw new CommandFailure(ExitStatus.UNREACHABLE, "no learner answers at " + learner);

@@ -134,7 +134,7 @@ public final class BackupCommand implements Callable<Integer> {
                 return gathered.note();
             }
             if (!BackupCheck.canRead()) {
-                say(rest.name() + " is of an earlier version, which does not check its copy, and the learner's program"
+                say(rest.name() + " runs an earlier version, which does not check its copy, and the learner's program"
                         + " is not installed here to do that: upgrade the learner");
                 return gathered.note().withoutFiles();
             }

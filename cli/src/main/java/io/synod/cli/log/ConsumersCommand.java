@@ -87,7 +87,7 @@ public final class ConsumersCommand implements Callable<Integer> {
             Rest.Answer answer = learner.get(path, ANSWER_MAX);
             if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
                 throw new CommandFailure(ExitStatus.REFUSED,
-                        learner.name() + " is of a version without consumers: upgrade all servers");
+                        learner.name() + " runs a version without consumers: upgrade all servers");
             }
             if (!answer.isOk()) {
                 throw new CommandFailure(answer.status() == HttpURLConnection.HTTP_GONE ? ExitStatus.GONE

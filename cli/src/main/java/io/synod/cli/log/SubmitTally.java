@@ -85,10 +85,10 @@ final class SubmitTally {
             case OVERLOADED -> "the proposers had no room until the deadline";
             case NO_LEADER -> "no proposer led until the deadline";
             case TOO_LARGE -> "it exceeds the largest value that is allowed (paxos.limits.value-bytes-max)";
-            case MALFORMED -> "the proposers did not understand it; is the cluster of another version?";
+            case MALFORMED -> "the proposers did not understand it; does the cluster run another version?";
             case NOT_SENT -> opened
-                    ? "those before it were not delivered until the deadline"
-                    : "the cluster did not open a session until the deadline; 'synod status' says what runs";
+                    ? "the values before it were not delivered before the deadline"
+                    : "the cluster did not open a session before the deadline; 'synod status' says what runs";
             case QUEUE_FULL -> "too many values waited at the client";
             case NOT_RUNNING -> "the client has stopped";
             case SESSION_ENDED -> "its session ended first";
