@@ -53,12 +53,14 @@ final class DropLog implements AutoCloseable {
             tell(reason.tag(), node.counters().rejected(reason), nowNanos, more -> rejected(reason, more));
         }
         tell("flood", endpoint.counters().floods(), nowNanos, more -> log.warn(
-                "{} floods of datagrams that are refused began since the last such line: in a flood unknown senders are read for"
-                        + " a fiftieth of the time, and those that are known have sockets of their own",
+                "{} floods of refused datagrams began since the last such line. During "
+                        + "a flood, the node reads from unknown senders for only a fiftieth of "
+                        + "the time, and gives known senders sockets of their own",
                 more));
         tell("sockets", endpoint.counters().sourceSocketFailures(), nowNanos, more -> log.warn(
-                "In a flood known senders could not have sockets of their own ({} times since the last such line): their datagrams"
-                        + " may be lost in it ({})",
+                "During a flood, known senders could not have sockets of their "
+                        + "own ({} times since the last such line): their datagrams"
+                        + " may be lost in the flood ({})",
                 more, endpoint.lastError()));
         tell("system", endpoint.kernelDrops().orElse(0), nowNanos, more -> log.warn(
                 "The system dropped {} datagrams since the last such line: its receive buffer was full", more));
@@ -70,7 +72,7 @@ final class DropLog implements AutoCloseable {
             case NOT_ADMITTED, LEFT_INCARNATION -> log.debug("Rejected {} datagrams: {}", more, reason.tag());
             case CLUSTER -> log.warn(
                     "Rejected {} datagrams since the last such line: cluster. Their senders have another"
-                            + " cluster name, or are replicas where this node is none",
+                            + " cluster name, or they are replicas and this node is not",
                     more);
             case VERSION ->
                     log.warn("Rejected {} datagrams since the last such line: version. Their senders speak another"
@@ -81,7 +83,7 @@ final class DropLog implements AutoCloseable {
                     log.warn("Rejected {} datagrams since the last such line: ended_log. Their senders are acceptors"
                             + " of a former log (paxos.cluster.continues): stop them", more);
             case KEY_ID -> log.warn("Rejected {} datagrams since the last such line: key_id. They are sealed with a key"
-                    + " that is not in this node's ring, or were before: compare the files of keys"
+                    + " that is not in this node's ring, or their sender used such a key earlier: compare the key files"
                     + " (paxos.security.key-file)", more);
             case SEAL ->
                     log.warn("Rejected {} datagrams since the last such line: seal. They are forged, or sealed with"

@@ -21,7 +21,8 @@ final class LoggedCommits implements CommitReports {
 
     @Override
     public void commitFailed(long number, Throwable cause) {
-        log.error("Commit {} failed: nothing that states promised or accepted state leaves any more (rule S2)", number,
+        log.error("Commit {} failed: this node sends no more messages that "
+                + "report what it has promised or accepted (rule S2)", number,
                 cause);
         reports.commitFailed(number, cause);
     }

@@ -236,7 +236,7 @@ public final class ServerNode implements AutoCloseable {
         loop().whenEnded(() -> {
             Throwable failure = loop().failure();
             if (failure != null) {
-                log.error("The loop at UDP {} has failed: the node takes part no more until it is started again",
+                log.error("The loop at UDP {} has failed: the node no longer takes part in the cluster until it is restarted",
                         core.description().udp().bind(), failure);
             }
         });
@@ -273,7 +273,7 @@ public final class ServerNode implements AutoCloseable {
         loop().stop();
         try {
             if (runsLoop && !loop().awaitEnd(TimeUnit.SECONDS.toNanos(STOP_SECONDS_MAX))) {
-                log.warn("The loop did not stop within {} s; the socket is closed under it", STOP_SECONDS_MAX);
+                log.warn("The loop did not stop within {} s; its socket is closed anyway", STOP_SECONDS_MAX);
             }
         } catch (InterruptedException ignored) {
             Thread.currentThread().interrupt();

@@ -35,7 +35,8 @@ final class StartLog {
         if (keys != null) {
             log.info("Datagrams are sealed with {}, and opened with {}", keys.sending(), keys);
         } else if (description.udp().bind().getAddress().isLoopbackAddress()) {
-            log.info("There is no cluster key: datagrams are in plain text, and only this host is reached");
+            log.info("There is no cluster key: datagrams are in plain text, "
+                    + "and the node communicates only within this host");
         } else {
             log.warn("UDP {}: {}", endpoint.localAddress(), DatagramAccess.WARNING);
         }

@@ -89,7 +89,7 @@ public final class PaxosEnvironment implements EnvironmentPostProcessor, Ordered
         String port = environment.getProperty("management.server.port");
         if (port != null && !port.isBlank() && !port.equals(environment.getProperty("server.port"))) {
             throw new ConfigurationException("management.server.port", port,
-                    "a service has one HTTP port, at which it is guarded: leave it out, and set server.port");
+                    "a service has only one HTTP port, which it guards: leave this property out, and set server.port");
         }
     }
 

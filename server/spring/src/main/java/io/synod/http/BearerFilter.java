@@ -57,7 +57,7 @@ final class BearerFilter extends OncePerRequestFilter {
             if (!tries.mayTry(source, System.nanoTime())) {
                 response.setHeader(HttpHeaders.RETRY_AFTER, "1");
                 refusals.refuse(request, response, HttpStatus.TOO_MANY_REQUESTS, ProblemType.TOO_MANY_TRIES,
-                        "too many wrong tokens came from your address, and this is another: wait for a second");
+                        "too many wrong tokens came from your address, and this token is wrong too: wait for a second");
                 return;
             }
             tries.failed(source, System.nanoTime());

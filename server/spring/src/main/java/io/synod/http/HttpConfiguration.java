@@ -190,7 +190,7 @@ public class HttpConfiguration {
                 if (access.isOpen()) {
                     log.warn(WARNING);
                 } else if (!access.loopback() && !access.tls()) {
-                    log.warn("HTTP is not encrypted: anyone who sees it on its way can read tokens and values"
+                    log.warn("HTTP is not encrypted: anyone who sees the traffic can read tokens and values"
                             + " (server.ssl.bundle encrypts it)");
                 }
             }

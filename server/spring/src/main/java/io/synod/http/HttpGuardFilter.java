@@ -75,8 +75,9 @@ final class HttpGuardFilter extends OncePerRequestFilter {
         if (checkHost && !HostNames.isNobodyElses(host) && !allowedHosts.contains(host.toLowerCase(Locale.ROOT))) {
             refusals.refuse(request, response, HttpStatus.FORBIDDEN, ProblemType.FOREIGN_HOST,
                     "this service is not called '" + host
-                            + "': call it by localhost, by a number or by a name without a dot;"
-                            + " paxos.learner.allowed-origins allows the hosts of origins, and paxos.security.tokens any");
+                            + "': call it by localhost, by an IP address or by a name without a "
+                            + "dot. The hosts in paxos.learner.allowed-origins are allowed too, "
+                            + "and with paxos.security.tokens any host name is allowed");
             return;
         }
         if (!HttpRights.reads(request.getMethod()) && isForeign(request)) {

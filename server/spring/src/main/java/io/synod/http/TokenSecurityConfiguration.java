@@ -94,7 +94,7 @@ class TokenSecurityConfiguration {
         FilterChainProxy proxy = new FilterChainProxy(chain);
         proxy.setRequestRejectedHandler((request, response, rejected) -> refusals.refuse(request, response,
                 HttpStatus.BAD_REQUEST, ProblemType.BAD_REQUEST,
-                "the request is not looked at: " + rejected.getMessage()));
+                "the request was rejected: " + rejected.getMessage()));
         FilterRegistrationBean<FilterChainProxy> registration = new FilterRegistrationBean<>(proxy);
         registration.setOrder(HttpConfiguration.TOKENS_ORDER);
         registration.setDispatcherTypes(DispatcherType.REQUEST);

@@ -42,7 +42,7 @@ public final class NodeHealth {
                 long sinceNanos = loop.sinceLastRoundNanos();
                 yield sinceNanos < NodeReport.STUCK_NANOS
                         ? Health.up().withDetail("rounds", loop.rounds()).build()
-                        : Health.down().withDetail("reason", "the loop has not come round for "
+                        : Health.down().withDetail("reason", "the node's loop has not completed a round for "
                                 + TimeUnit.NANOSECONDS.toMillis(sinceNanos) + " ms").build();
             }
             case STOPPED -> Health.outOfService().withDetail("reason", "stopped").build();

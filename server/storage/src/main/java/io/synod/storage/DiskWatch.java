@@ -49,7 +49,7 @@ public final class DiskWatch implements AutoCloseable {
         }
         nearlyFull = now;
         if (now) {
-            log.warn("The disk is nearly full: {} bytes are left, {} are needed ({}); until there is more, {}",
+            log.warn("The disk is nearly full: {} bytes are left, {} are needed ({}); until there is more room, {}",
                     free, freeBytesMin, property, consequence);
         } else {
             log.info("There is room on the disk again: {} bytes", free);

@@ -127,7 +127,7 @@ public final class StoreDirectory implements AutoCloseable {
         ByteBuffer name = ByteBuffer.allocate(64);
         lockFile.read(name, 0);
         String text = new String(name.array(), 0, name.position(), StandardCharsets.UTF_8).strip();
-        return text.isEmpty() ? "it does not say which" : text;
+        return text.isEmpty() ? "the lock file does not name it" : text;
     }
 
     private static StoreIdentity identity(Path path, StoreIdentity fresh, EngineMaker maker) throws IOException {
@@ -173,7 +173,7 @@ public final class StoreDirectory implements AutoCloseable {
         if (Files.exists(failed())) {
             throw new StoreUnusableException("the store in " + path + " must not be used any more: "
                     + Files.readString(failed()).strip()
-                    + " (what the system shows of its files may not be on the disk)" + wayBack());
+                    + " (its files may look complete although their data never reached the disk)" + wayBack());
         }
     }
 
@@ -188,7 +188,7 @@ public final class StoreDirectory implements AutoCloseable {
         return switch (identity.role()) {
             case ACCEPTOR -> "; keep it, start the acceptor on an empty directory, and bring it back with"
                     + " ./synod rejoin acceptor " + identity.id();
-            case LEARNER -> "; keep it, and start the learner on an empty directory: it takes the log from another";
+            case LEARNER -> "; keep it, and start the learner on an empty directory: it takes the log from another learner";
             case PROPOSER, CLIENT -> "";
         };
     }

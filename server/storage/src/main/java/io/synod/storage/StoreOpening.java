@@ -84,7 +84,7 @@ public final class StoreOpening {
         try {
             awaitRoom(path, space, failure);
         } catch (IOException e) {
-            throw new StoreUnusableException("it cannot be seen how much room the disk of " + path + " has: " + e, e);
+            throw new StoreUnusableException("the free room on the disk of " + path + " cannot be determined: " + e, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StoreUnusableException(

@@ -270,7 +270,8 @@ public final class DurableAcceptorStore implements AcceptorStore {
             Objects.requireNonNull(directory).markFailed(cause);
         } catch (IOException e) {
             log.error(
-                    "That could not be noted in {} either ({}): see to it that this acceptor is not started on it again",
+                    "The store's failure could not be recorded in {} either ({}): make "
+                            + "sure that this acceptor is not started on that store again",
                     path, e.toString());
         }
     }

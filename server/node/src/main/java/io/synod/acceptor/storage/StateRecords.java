@@ -118,7 +118,7 @@ final class StateRecords {
             } else if (Arrays.equals(key, MEMBERSHIPS)) {
                 memberships = MembershipBytes.readMemberships(buffer);
                 if (memberships == null) {
-                    throw new IOException("its record of who belongs to the cluster cannot be understood");
+                    throw new IOException("its record of the cluster's members cannot be understood");
                 }
             } else if (Arrays.equals(key, RENEWED)) {
                 renewed = new StorageId(buffer.getLong(), buffer.getLong());
@@ -129,7 +129,7 @@ final class StateRecords {
                 note(ByteBuffer.wrap(key).getInt(NOTED.length), new StorageId(buffer.getLong(), buffer.getLong()));
             } else {
                 throw new IOException("it holds a record of unknown name '" + new String(key, StandardCharsets.UTF_8)
-                        + "', of a later version perhaps");
+                        + "', which a later version may have written");
             }
         } catch (BufferUnderflowException e) {
             throw new IOException("its record '" + new String(key, StandardCharsets.UTF_8) + "' is too short", e);

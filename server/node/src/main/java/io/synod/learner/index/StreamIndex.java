@@ -100,7 +100,8 @@ public final class StreamIndex implements AutoCloseable {
                 follow(place);
             } catch (RocksDBException | IOException | RuntimeException e) {
                 logger.warn(
-                        "The index of streams in {} has failed, and is made again in a minute. Until then readers search the log: {}",
+                        "The index of streams in {} has failed, and will be rebuilt "
+                                + "in a minute. Until then readers search the log: {}",
                         place, e.toString());
                 isDamaged = true;
                 closeTable();
@@ -230,7 +231,7 @@ public final class StreamIndex implements AutoCloseable {
                     && instance >= Math.max(indexed.first(), log.first()) && instance < indexed.end().instance();
             return opened != null && indexed != null && covers ? question.ask(opened, indexed) : otherwise;
         } catch (RocksDBException e) {
-            logger.warn("The index of streams cannot be read, and is made again: {}", e.toString());
+            logger.warn("The index of streams cannot be read, and is being rebuilt: {}", e.toString());
             isDamaged = true;
             return otherwise;
         } finally {

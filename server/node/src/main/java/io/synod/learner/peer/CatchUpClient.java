@@ -130,7 +130,7 @@ public final class CatchUpClient {
         } catch (RuntimeException e) {
             if (running && !failureTold) {
                 failureTold = true;
-                log.warn("The log is not taken from other learners for now; that is tried again", e);
+                log.warn("Catching up from other learners has failed for now, and will be tried again", e);
             }
             needed = true;
             rest(RETRY_NANOS);
@@ -163,7 +163,7 @@ public final class CatchUpClient {
     private void waitForPeer() throws InterruptedException {
         if (!waitingTold) {
             waitingTold = true;
-            log.warn("No other learner gives instance {}; asked are {} (paxos.learner.peers)", progress().next(),
+            log.warn("No other learner gives instance {}; the learners that were asked are {} (paxos.learner.peers)", progress().next(),
                     peers.stream().map(PeerSource::peer).toList());
         }
         rest(RETRY_NANOS);
@@ -211,7 +211,7 @@ public final class CatchUpClient {
     }
 
     private void tellRefused(PeerSource peer, PeerSource.RefusedException e) {
-        String why = "The log is not taken from " + peer.peer() + ": " + e.getMessage();
+        String why = "The log could not be taken from " + peer.peer() + ": " + e.getMessage();
         if (!why.equals(refusedTold.put(peer.peer(), why))) {
             log.warn("{}", why);
         }
@@ -263,7 +263,7 @@ public final class CatchUpClient {
             try {
                 peer.beginnings(taken.logId()).forEach(beginning -> all.add(new Held(peer, beginning)));
             } catch (IOException e) {
-                log.warn("The checkpoints of {} are not copied: {}", peer.peer(), e.toString());
+                log.warn("The checkpoints of {} could not be copied: {}", peer.peer(), e.toString());
             }
         }
         all.sort(Comparator.comparingLong((Held held) -> held.beginning().instance()).reversed());
@@ -325,7 +325,7 @@ public final class CatchUpClient {
         } catch (PeerSource.GoneException e) {
             log.debug("A checkpoint is not copied: {}", e.getMessage());
         } catch (IOException e) {
-            log.warn("The checkpoint at instance {} is not copied from {}: {}", beginning.instance(), peer.peer(),
+            log.warn("The checkpoint at instance {} could not be copied from {}: {}", beginning.instance(), peer.peer(),
                     e.getMessage());
         }
         return false;
@@ -336,8 +336,8 @@ public final class CatchUpClient {
             CatchUpProgress learned = loop.call(
                     (nowNanos, effects) -> learner.learn(logId, first, batches, nowNanos, effects), LOOP_NANOS_MAX);
             if (!learned.accepted()) {
-                throw new IOException("what is given from instance " + first + " on, of log " + logId
-                        + ", is of another log than this learner's, or not what acceptors have decided");
+                throw new IOException("the data received from instance " + first + " on, of log " + logId
+                        + ", is of another log than this learner's, or differs from what acceptors have decided");
             }
             if (learned.next() >= first + batches.size()) {
                 return;

@@ -60,7 +60,7 @@ final class LogFrames {
         }
         Bytes batch = Bytes.wrap(bytes);
         if (check(instance, batch) != check) {
-            throw new IOException("instance " + instance + " is not as it was sent");
+            throw new IOException("instance " + instance + " was damaged in transit");
         }
         return batch;
     }

@@ -50,7 +50,7 @@ public final class PeerMembership {
         }
         int number = response.getHeaderFieldInt(NUMBER, 0);
         if (number > memberships.get().number()) {
-            throw new IOException("it knows membership " + number + ", and this learner none after "
+            throw new IOException("it knows membership " + number + ", and this learner knows no membership after "
                     + memberships.get().number() + " so far");
         }
     }

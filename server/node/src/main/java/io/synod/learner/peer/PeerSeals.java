@@ -70,8 +70,7 @@ public final class PeerSeals {
         }
         byte[] asked = bytes(exchange.requestHeader(ASKED));
         if (asked == null) {
-            throw ProblemException.badRequest("this cluster has a key: a learner of it"
-                    + " sends " + ASKED + ", " + 2 * TransferCipher.SALT_BYTES + " hexadecimal digits");
+            throw ProblemException.badRequest("this cluster has a key, so a learner that asks must send " + ASKED + ", " + 2 * TransferCipher.SALT_BYTES + " hexadecimal digits");
         }
         byte[] answered = draw();
         SealKey key = ring.sending();
@@ -100,7 +99,7 @@ public final class PeerSeals {
         }
         SealKey key = ring.keys().stream().filter(own -> String.valueOf(own.id()).equals(words[0])).findFirst()
                 .orElseThrow(() -> new PeerSource.RefusedException(
-                        "it seals with key " + words[0] + ", which this learner has not"));
+                        "it seals with key " + words[0] + ", which this learner does not have"));
         return new SealedInput(
                 new TransferCipher(key, clusterId, asked, answered, about(path, response::getHeaderField)),
                 response.getInputStream());

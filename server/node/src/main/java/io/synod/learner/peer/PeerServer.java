@@ -237,7 +237,7 @@ public final class PeerServer {
             return snapshot != null && snapshot.instance() == instance ? snapshot : null;
         } catch (RecordDamagedException e) {
             throw ProblemException.unavailable(ProblemType.DAMAGED,
-                    "the snapshot at instance " + e.instance() + " is damaged here; take another");
+                    "the snapshot at instance " + e.instance() + " is damaged here; take another snapshot");
         }
     }
 
@@ -253,7 +253,7 @@ public final class PeerServer {
                     "this learner stopped since its log may be wrong: " + log.stopped());
         }
         if (!transfers.tryAcquire()) {
-            throw ProblemException.overloaded("as many learners as may take the log at a time do");
+            throw ProblemException.overloaded("too many learners are taking the log from this learner at the same time");
         }
     }
 }

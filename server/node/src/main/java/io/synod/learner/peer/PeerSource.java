@@ -209,7 +209,7 @@ final class PeerSource {
         } catch (GoneException e) {
             return List.of(0L);
         } catch (NumberFormatException e) {
-            throw new IOException("a list of snapshots has a line that is none: " + e.getMessage(), e);
+            throw new IOException("a list of snapshots has a line that describes no snapshot: " + e.getMessage(), e);
         }
     }
 
@@ -247,7 +247,7 @@ final class PeerSource {
             }
             return beginnings;
         } catch (IllegalArgumentException e) {
-            throw new IOException("a list of checkpoints has a line that is none: " + e.getMessage(), e);
+            throw new IOException("a list of checkpoints has a line that describes no checkpoint: " + e.getMessage(), e);
         }
     }
 
@@ -292,7 +292,7 @@ final class PeerSource {
     private LearnerSnapshot whole(HttpURLConnection response, long instance, byte[] state) throws IOException {
         Bytes bytes = Bytes.wrap(state);
         if (bytes.checksum() != number(response, PeerServer.CHECKSUM, HEX)) {
-            throw new GoneException(peer + " sent a snapshot that is not as its checksum says");
+            throw new GoneException(peer + " sent a snapshot that does not match its checksum");
         }
         return new LearnerSnapshot(instance, logId(response), bytes);
     }
@@ -300,7 +300,7 @@ final class PeerSource {
     /** Uses HttpURLConnection because, unlike the JDK's newer client, it times out in the middle of an answer. */
     private Answer get(String path) throws IOException {
         if (!(peer.resolve(path).toURL().openConnection() instanceof HttpURLConnection connection)) {
-            throw new IOException(peer + " is not reached over HTTP");
+            throw new IOException(peer + " cannot be reached over HTTP");
         }
         connection.setConnectTimeout(CONNECT_MILLIS_MAX);
         connection.setReadTimeout(SILENT_MILLIS_MAX);

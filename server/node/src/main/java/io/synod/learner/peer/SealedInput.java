@@ -46,11 +46,11 @@ final class SealedInput extends InputStream {
         byte[] header = whole(TransferCipher.HEADER_BYTES);
         int length = TransferCipher.sealedBytes(header);
         if (length < 0) {
-            throw new IOException("what was sent is not sealed");
+            throw new IOException("the received data is not sealed");
         }
         byte[] opened = cipher.open(header, whole(length));
         if (opened == null) {
-            throw new IOException("what was sent is not as a node of the cluster sealed it");
+            throw new IOException("the received data was changed, or was not sealed by a node of the cluster");
         }
         open = opened;
         used = 0;
@@ -60,7 +60,7 @@ final class SealedInput extends InputStream {
     private byte[] whole(int length) throws IOException {
         byte[] bytes = in.readNBytes(length);
         if (bytes.length < length) {
-            throw new EOFException("what was sent was cut off");
+            throw new EOFException("the received data was cut off");
         }
         return bytes;
     }

@@ -73,7 +73,8 @@ final class LearnerOutputs implements OutputSink {
             case LearnerRestored restored -> {
                 delivered.restore(restored.snapshot());
                 log.info(
-                        "Continues after instance {} from the snapshot of a peer; what was delivered before is not here",
+                        "Continues after instance {} from the snapshot of a peer; "
+                                + "this learner does not have the values before that",
                         restored.snapshot().instance());
             }
             case SessionOpened opened -> log.debug("Session {} is open, window {}", opened.session(), opened.window());
@@ -130,13 +131,14 @@ final class LearnerOutputs implements OutputSink {
                 catchUp.need();
             }
             case LearnerNotice.PeerNeededNoMore reached ->
-                    log.info("Has what other learners had to give; acceptors give it the rest from instance {} on",
+                    log.info("This learner has caught up with the other learners, and "
+                            + "gets the rest from acceptors from instance {} on",
                             reached.next());
             case LearnerNotice.KeysForgotten forgotten ->
                     log.warn(
                             "{} idempotency keys were forgotten before their time, since no more than {} are kept"
-                                    + " (paxos.limits.keys-max when the log was formed): a retry with one of them"
-                                    + " is delivered again",
+                                    + " (paxos.limits.keys-max when the log was formed): a value that is "
+                                    + "retried with one of those keys is delivered a second time",
                             forgotten.count(),
                             forgotten.keysMax());
             case LearnerNotice.ReproposeAsked asked ->

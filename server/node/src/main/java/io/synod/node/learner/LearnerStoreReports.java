@@ -54,8 +54,9 @@ final class LearnerStoreReports implements StoreReports {
             if (newest.instance() + 1 < first && !newest.name().startsWith(ObjectLayout.SKIPS)
                     && !newest.equals(passed.put(newest.name(), newest))) {
                 log.warn(
-                        "By paxos.learner.retention the log begins with instance {} now, after the newest checkpoint{}, at"
-                                + " instance {}: an application that begins there misses what lies between",
+                        "By paxos.learner.retention the log begins with instance {} now, which "
+                                + "is after the newest checkpoint{}, at instance {}: an application that "
+                                + "begins at that checkpoint misses the values in between",
                         first,
                         newest.name().isEmpty() ? "" : " named '" + newest.name() + "'", newest.instance());
             }

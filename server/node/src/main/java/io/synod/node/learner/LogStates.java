@@ -44,7 +44,7 @@ public final class LogStates {
 
     private LearnerSnapshot build() throws IOException, InterruptedException {
         if (!building.tryAcquire(WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
-            throw ProblemException.overloaded("others ask for the state too");
+            throw ProblemException.overloaded("other requests for the state are being served");
         }
         try {
             return states.at(log.last());

@@ -77,7 +77,7 @@ final class ObjectKeeper implements AutoCloseable {
             if (!closed) {
                 logger.warn(
                         "The values of replicated objects could not be appended to their checkpoints, so the log is kept beyond"
-                                + " paxos.learner.retention until they can: {}",
+                                + " paxos.learner.retention until that succeeds: {}",
                         e.toString());
             }
         }

@@ -38,11 +38,11 @@ final class TrimRequests {
         try {
             if (!loop.execute((nowNanos, effects) -> learner.requestTrim(number, instance, excluded, nowNanos,
                     effects))) {
-                throw new LoopUnavailableException("the loop takes no request to trim: it is full, or has ended");
+                throw new LoopUnavailableException("the learner cannot take the request to trim: its queue is full, or its loop has ended");
             }
             return outcome.get(OUTCOME_MILLIS_MAX, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            throw new LoopUnavailableException("the learner told no outcome", e);
+            throw new LoopUnavailableException("the learner reported no outcome", e);
         } finally {
             waiting.remove(number);
         }

@@ -76,7 +76,7 @@ public final class Trims {
         }
         audit.accept("instance=" + number + (excluded.isEmpty() ? "" : " exclude=" + exclude));
         excluded.forEach(id -> log.warn("By request, acceptors are asked to trim without learner {}, if it has not"
-                + " reported for a while; when it comes back it takes the log from another learner", id));
+                + " reported for a while; when that learner comes back, it takes the log from another learner", id));
         try {
             return answer(requests.trim(loop, number, excluded));
         } catch (LoopUnavailableException e) {

@@ -180,7 +180,7 @@ public final class NewLogs {
                 throw e;
             }
             // A proposer has no store, and so perhaps no directory. It follows the log that the acceptors name.
-            log.warn("This proposer goes by its configuration, since it cannot write {}: {}", NewLogNote.file(node),
+            log.warn("This proposer uses its configuration, since it cannot write {}: {}", NewLogNote.file(node),
                     e.toString());
         }
     }

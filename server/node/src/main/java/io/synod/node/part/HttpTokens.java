@@ -57,7 +57,7 @@ public final class HttpTokens {
         Path file = file(HTTP_TOKEN_FILE, properties.find(HTTP_TOKEN_FILE));
         try {
             if (file != null && ServiceCalls.readToken(file).length() < HttpToken.CHARS_MIN) {
-                throw HTTP_TOKEN_FILE.refuse(file, "it holds no token, which has " + HttpToken.CHARS_MIN
+                throw HTTP_TOKEN_FILE.refuse(file, "it holds no token; a token has " + HttpToken.CHARS_MIN
                         + " characters or more");
             }
         } catch (IOException e) {
@@ -120,7 +120,7 @@ public final class HttpTokens {
         }
         if (tokens.isEmpty() && inForce(properties)) {
             throw TOKENS_FILE.refuse(properties.find(TOKENS_FILE),
-                    "it holds no token, so that nobody could do anything; write lines of NAME:ROLE:HASH");
+                    "it holds no token, so every call would be refused; write lines of NAME:ROLE:HASH");
         }
         return List.copyOf(tokens);
     }

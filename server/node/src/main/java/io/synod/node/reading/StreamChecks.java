@@ -86,7 +86,7 @@ public final class StreamChecks {
     public byte[] check(Map<String, String[]> query, InputStream body) throws IOException, InterruptedException {
         AtomicAppend append = AtomicAppend.read(Bytes.wrap(body.readNBytes(QUESTION_BYTES_MAX)));
         if (append == null) {
-            throw ProblemException.badRequest("the body is no append");
+            throw ProblemException.badRequest("the body is not an append");
         }
         return check(new ReadParameters(query, "log").log(), append).toBytes();
     }

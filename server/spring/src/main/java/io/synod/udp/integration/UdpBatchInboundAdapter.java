@@ -56,7 +56,7 @@ public class UdpBatchInboundAdapter extends AbstractInternetProtocolReceivingCha
     /** Not here: the socket is shared with the outbound handler, and {@link UdpSettings} says how large its buffers are. */
     @Override
     public void setSoSendBufferSize(int size) {
-        throw new UnsupportedOperationException("buffer sizes stand in the settings of the UDP endpoint");
+        throw new UnsupportedOperationException("buffer sizes are set in the settings of the UDP endpoint");
     }
 
     private void runOnOwnThread(Runnable task) {
@@ -133,7 +133,7 @@ public class UdpBatchInboundAdapter extends AbstractInternetProtocolReceivingCha
         try {
             if (!hasStopped()) {
                 logger.warn(() -> "The loop did not stop within "
-                        + TimeUnit.NANOSECONDS.toSeconds(STOP_NANOS_MAX) + " s; the socket is closed under it");
+                        + TimeUnit.NANOSECONDS.toSeconds(STOP_NANOS_MAX) + " s; its socket is closed anyway");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
