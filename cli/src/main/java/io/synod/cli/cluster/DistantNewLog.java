@@ -127,8 +127,8 @@ final class DistantNewLog {
     private static void require(Rest rest, Rest.Answer answer, String otherwise) {
         if (answer.status() == NOT_FOUND) {
             throw new CommandFailure(ExitStatus.REFUSED,
-                    rest.name() + " is embedded or runs an earlier version, so you must "
-                            + "begin its new log by hand (docs/operations.md); " + otherwise);
+                    rest.name() + " is embedded or of an earlier version, and begins"
+                            + " a new log only by hand (docs/operations.md); " + otherwise);
         }
         if (!answer.isOk()) {
             throw new CommandFailure(answer.status() / 100 == 4 ? ExitStatus.REFUSED : ExitStatus.FAILED,

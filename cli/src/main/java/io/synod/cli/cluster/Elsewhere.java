@@ -61,7 +61,7 @@ final class Elsewhere {
                 new LocalServices(calls(), ANSWER_MAX).roster(ClusterOption.readElsewhere(file())).requireReached();
         if (!roster.isTold()) {
             throw new CommandFailure(ExitStatus.UNREACHABLE,
-                    "no node that " + file + " names has reported the cluster's members; 'synod status' says what runs");
+                    "nobody that " + file + " names says who the members are; 'synod status' says what runs");
         }
         return roster;
     }
