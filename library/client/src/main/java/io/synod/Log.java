@@ -62,8 +62,10 @@ public final class Log<T> {
     }
 
     /**
-     * Appends a value under an idempotency key. The log holds the value only once, no matter how often or by which
-     * clients it is appended under that key.
+     * Appends a value under an idempotency key. As long as the cluster remembers the key, the log holds the value only
+     * once, no matter how often or by which clients it is appended under that key. The properties
+     * {@code paxos.limits.session-expiry-instances} and {@code paxos.limits.keys-max} determine when the cluster
+     * forgets a key.
      *
      * @param key identifies this value, and must never be used for another one. It has 1 to 64 characters of printable
      *     ASCII without spaces, such as a UUID
