@@ -27,6 +27,7 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new CommandFailure(ExitStatus.USAGE, "start this command as 'synod run', with the word run before all other arguments");
+        throw new CommandFailure(ExitStatus.USAGE,
+                "start this command as 'synod run', with the word run before all other arguments");
     }
 }

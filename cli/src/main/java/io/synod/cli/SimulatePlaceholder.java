@@ -26,6 +26,7 @@ public final class SimulatePlaceholder implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new CommandFailure(ExitStatus.USAGE, "start this command as './synod simulate', with the word simulate before all other arguments");
+        throw new CommandFailure(ExitStatus.USAGE,
+                "start this command as './synod simulate', with the word simulate before all other arguments");
     }
 }

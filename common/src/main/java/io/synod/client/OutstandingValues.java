@@ -1,10 +1,9 @@
 package io.synod.client;
 
-import io.synod.protocol.stream.AtomicAppend;
-
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.EntryWriter;
+import io.synod.protocol.stream.AtomicAppend;
 import io.synod.role.Effects;
 import java.util.ArrayDeque;
 import java.util.List;

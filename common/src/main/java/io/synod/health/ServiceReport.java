@@ -40,7 +40,8 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
 
     private static final int CONSUMER_PERCENT_MAX = 50;
 
-    private static final String HALTED = "has halted (after an interrupted recover or restore, run that command again or restart the service)";
+    private static final String HALTED =
+            "has halted (after an interrupted recover or restore, run that command again or restart the service)";
     private static final String ACCEPTOR = "/roles/acceptor/";
     private static final String PROPOSER = "/roles/proposer/";
     private static final List<String> LEARNER_RUNS = List.of("STARTING", "CURRENT", "BEHIND");

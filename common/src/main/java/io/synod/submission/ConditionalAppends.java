@@ -201,7 +201,8 @@ public final class ConditionalAppends {
                 // The conflict may come from another copy of this append, with the same key, that succeeded after this
                 // one was refused. Submitting once more reveals that (rules T4, T7).
                 submitter.submit(append.toBytes(), key, result -> outcome
-                        .accept(isRefused(result, RefusalReason.CONFLICT) ? conflicting : new AppendOutcome.Submitted(result)));
+                        .accept(isRefused(result, RefusalReason.CONFLICT) ? conflicting
+                                : new AppendOutcome.Submitted(result)));
             }
         } catch (StreamCalls.ImpossibleException e) {
             outcome.accept(e.outcome());

@@ -1,8 +1,5 @@
 package io.synod.client;
 
-import io.synod.protocol.stream.AtomicAppend;
-import io.synod.protocol.stream.Place;
-
 import static io.synod.client.ScriptedCluster.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +10,8 @@ import io.synod.protocol.Digest;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.message.KeyLocated;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Place;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -124,7 +123,8 @@ class KeyedValueTests {
     void t11AnAppendThatWaitsWhileTheLogChangesIsNotSentToTheNewLog() {
         ScriptedCluster idle = ScriptedCluster.open(SETTINGS);
         idle.beginOtherLog();
-        Bytes append = AtomicAppend.of(true, List.of(), List.of(), List.of(new AtomicAppend.Condition("s", new Place(40, 0)))).toBytes();
+        Bytes append = AtomicAppend
+                .of(true, List.of(), List.of(), List.of(new AtomicAppend.Condition("s", new Place(40, 0)))).toBytes();
         var unused = idle.client.submit(0, ValueKey.of(Bytes.ofUtf8("k"), append), append, idle.nowNanos());
 
         idle.pass(3_000);

@@ -266,7 +266,9 @@ class VerdictTests {
 
     @Test
     void servicesThatHaveHaltedDoNotCountByTheirLastViews() {
-        List.of("acceptor-0", "acceptor-1", "proposer-0").forEach(name -> views.computeIfAbsent(name, unused -> new HashMap<>()).put("/loop/state", "stopped"));
-        assertThat(verdict()).startsWith("No quorum.").contains("acceptor-0 has halted", "interrupted recover or restore");
+        List.of("acceptor-0", "acceptor-1", "proposer-0")
+                .forEach(name -> views.computeIfAbsent(name, unused -> new HashMap<>()).put("/loop/state", "stopped"));
+        assertThat(verdict()).startsWith("No quorum.").contains("acceptor-0 has halted",
+                "interrupted recover or restore");
     }
 }

@@ -1,11 +1,12 @@
 package io.synod.submission;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.protocol.stream.StreamLimits;
 import java.util.ArrayList;
 import java.util.List;
-import io.synod.protocol.stream.StreamLimits;
-import org.junit.jupiter.api.Test;
 import java.util.concurrent.TimeUnit;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
 
 class ConsumerPaceTests {
 

@@ -87,7 +87,8 @@ public final class Log<T> {
     private Bytes encoded(T value) {
         byte[] bytes = codec.encode(value);
         if (ObjectLayout.isOfObject(ByteBuffer.wrap(bytes))) {
-            throw new IllegalArgumentException("the value begins with the bytes that are reserved for a command of a replicated object");
+            throw new IllegalArgumentException(
+                    "the value begins with the bytes that are reserved for a command of a replicated object");
         }
         return Bytes.wrap(bytes);
     }

@@ -148,7 +148,8 @@ public final class LogConsumer<T> implements AutoCloseable {
     private void store(boolean hasHandled, @Nullable Position reached) {
         Position before = stored;
         long nowNanos = System.nanoTime();
-        if (reached != null && (hasHandled || before == null || pace.isIdleMoveDue(reached.instance() - before.instance(), nowNanos))) {
+        if (reached != null && (hasHandled || before == null
+                || pace.isIdleMoveDue(reached.instance() - before.instance(), nowNanos))) {
             pace.moved(!hasHandled, nowNanos);
             var unused = move(Append.empty(), reached);
         }

@@ -93,7 +93,8 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
             throw new IllegalArgumentException("it differs from its checksum");
         }
         if (!FORMAT.equals(format)) {
-            throw new IllegalArgumentException("its format is " + format + ", and this version reads formats up to " + FORMAT);
+            throw new IllegalArgumentException(
+                    "its format is " + format + ", and this version reads formats up to " + FORMAT);
         }
     }
 

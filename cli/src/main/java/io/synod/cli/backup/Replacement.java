@@ -54,7 +54,8 @@ public record Replacement(Loss loss, String words) {
                     "the former backup has files that no backup wrote, such as " + foreign.getFirst());
         }
         if (next.files().isEmpty()) {
-            return new Replacement(Loss.UNKNOWN, "the new backup is unchecked, and may lack part of what the former backup holds");
+            return new Replacement(Loss.UNKNOWN,
+                    "the new backup is unchecked, and may lack part of what the former backup holds");
         }
         // A jump to a peer's snapshot always leaves such a gap, and the store does not note that it has jumped.
         if (next.first() > note.continues().instance() + 1) {

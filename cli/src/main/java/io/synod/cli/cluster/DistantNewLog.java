@@ -1,7 +1,5 @@
 package io.synod.cli.cluster;
 
-import java.util.Comparator;
-
 import io.synod.cli.backup.Backup;
 import io.synod.cli.backup.FileSum;
 import io.synod.cli.shared.CommandFailure;
@@ -23,6 +21,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -118,7 +117,8 @@ final class DistantNewLog {
                 "some services may be halted: run this command again, or restart them to go on as before"));
         // The log forms as soon as its last acceptor has begun, and no other member may still be halted then.
         members.stream().sorted(Comparator.comparing(member -> member.node().type().hosts(RoleType.ACCEPTOR)))
-                .forEach(member -> step(member, "begin", data, "run this command again, unless 'synod status' says that the cluster takes values"));
+                .forEach(member -> step(member, "begin", data,
+                        "run this command again, unless 'synod status' says that the cluster takes values"));
         progress.line("the services start again; their former stores stay in former-* in their data directories");
         return awaitValues();
     }
@@ -160,13 +160,16 @@ final class DistantNewLog {
             String waitsFor = waitsFor(now);
             if (waitsFor == null) {
                 progress.clear();
-                progress.line("A new log knows no addresses from the former one. Give applications and client-services the present cluster file if theirs lacks a member.");
+                progress.line(
+                        "A new log knows no addresses from the former one. Give applications and client-services the present cluster file if theirs lacks a member.");
                 return now;
             }
             if (System.nanoTime() - endNanos > 0) {
                 throw new CommandFailure(ExitStatus.UNKNOWN, ClusterState.ofMembers(now).report().takesValues()
-                        ? "the new log takes values, so do not run this command again, but it is not complete: " + waitsFor + " The logs of the services say why"
-                        : "the new log takes no values after " + START_MAX.toSeconds() + " s: " + waitsFor + " The logs of the services say why, and this command can be run again");
+                        ? "the new log takes values, so do not run this command again, but it is not complete: "
+                                + waitsFor + " The logs of the services say why"
+                        : "the new log takes no values after " + START_MAX.toSeconds() + " s: " + waitsFor
+                                + " The logs of the services say why, and this command can be run again");
             }
             progress.state(waitsFor);
         }

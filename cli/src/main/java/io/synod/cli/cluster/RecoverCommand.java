@@ -135,8 +135,10 @@ public final class RecoverCommand implements Callable<Integer> {
     private static void requireSilentIfLeftOut(Roster roster) {
         for (Sighting member : roster.members()) {
             if (!stays(member) && !member.isSilent()) {
-                throw new CommandFailure(ExitStatus.REFUSED, "nothing was done: " + member.node() + " at " + member.http() + " "
-                        + member.answer().problem() + ". It runs, so it cannot be left out of a new log: mend it, or stop it for good");
+                throw new CommandFailure(ExitStatus.REFUSED,
+                        "nothing was done: " + member.node() + " at " + member.http() + " "
+                                + member.answer().problem()
+                                + ". It runs, so it cannot be left out of a new log: mend it, or stop it for good");
             }
         }
     }

@@ -102,11 +102,17 @@ final class Replacing {
             // One change never counts both, so the quorums stay as they are, and nothing waits for a member that is dead.
             return change(put, former);
         }
-        progress.line(next + " is added first, since it can take the log only from " + former + ". If this command is interrupted after that, members remove does the rest");
+        progress.line(next + " is added first, since it can take the log only from " + former
+                + ". If this command is interrupted after that, members remove does the rest");
         try {
             members.change(Map.of("put", put));
         } catch (CommandFailure e) {
-            throw e.status() != ExitStatus.UNKNOWN ? e : new CommandFailure(e.status(), "it is not known whether " + next + " was added in full. When 'synod members' lists it and waits for nothing, remove " + former + " by 'synod members remove'", e);
+            throw e.status() != ExitStatus.UNKNOWN ? e
+                    : new CommandFailure(e.status(),
+                            "it is not known whether " + next
+                                    + " was added in full. When 'synod members' lists it and waits for nothing, remove "
+                                    + former + " by 'synod members remove'",
+                            e);
         }
         return change(null, former);
     }
@@ -115,9 +121,11 @@ final class Replacing {
     private void requireMovedOrEmpty(NodeId member, PeerAddress address) {
         Roster roster = members.roster();
         for (Sighting present : roster.members()) {
-            boolean hasLostData = member.type().hosts(RoleType.ACCEPTOR) && !present.view().at("/roles/acceptor/status").asString("").equals("VOTING");
+            boolean hasLostData = member.type().hosts(RoleType.ACCEPTOR)
+                    && !present.view().at("/roles/acceptor/status").asString("").equals("VOTING");
             if (present.node().equals(member) && present.udp().equals(address) && present.hasView() && !hasLostData) {
-                throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: the service at " + address + " is " + member + " itself; name the host that is to take its place");
+                throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: the service at " + address + " is "
+                        + member + " itself; name the host that is to take its place");
             }
         }
     }

@@ -99,7 +99,8 @@ public final class StatusCommand implements Callable<Integer> {
         Path elsewhere = file;
         if (elsewhere != null) {
             if (spec.commandLine().getParseResult().hasMatchedOption("--data")) {
-                throw new CommandFailure(ExitStatus.USAGE, "--data and --cluster both select a cluster; give only one of them");
+                throw new CommandFailure(ExitStatus.USAGE,
+                        "--data and --cluster both select a cluster; give only one of them");
             }
             ClusterFile cluster = ClusterOption.readElsewhere(elsewhere);
             DistantCluster distant =

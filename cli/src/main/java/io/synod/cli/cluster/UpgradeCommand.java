@@ -53,7 +53,8 @@ public final class UpgradeCommand implements Callable<Integer> {
         List<ServiceState> services = read(file).services();
         List<ServiceState> silent = services.stream().filter(service -> service.highestLevel() == 0).toList();
         if (!silent.isEmpty()) {
-            throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: the protocol level that " + names(silent) + " can speak is not known; 'synod status' says whether it runs");
+            throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: the protocol level that " + names(silent)
+                    + " can speak is not known; 'synod status' says whether it runs");
         }
         int highest = services.stream().mapToInt(ServiceState::highestLevel).max().orElse(0);
         List<ServiceState> old = services.stream().filter(service -> service.highestLevel() < highest).toList();

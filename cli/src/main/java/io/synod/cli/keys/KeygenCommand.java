@@ -87,7 +87,8 @@ public final class KeygenCommand implements Callable<Integer> {
         Step taken = step;
         Path from = taken == null ? null : taken.from;
         if (id != null && taken != null && !taken.add) {
-            throw new CommandFailure(ExitStatus.USAGE, "--id is given, but this step makes no key; leave the option out");
+            throw new CommandFailure(ExitStatus.USAGE,
+                    "--id is given, but this step makes no key; leave the option out");
         }
         if (from != null) {
             derive(from);

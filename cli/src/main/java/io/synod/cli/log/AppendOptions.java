@@ -40,7 +40,8 @@ final class AppendOptions {
             int colon = header.indexOf(':');
             if (colon < 1
                     || named.put(header.substring(0, colon), header.substring(colon + 1).stripLeading()) != null) {
-                throw new CommandFailure(ExitStatus.USAGE, "--header must be NAME:TEXT, and each name may appear only once");
+                throw new CommandFailure(ExitStatus.USAGE,
+                        "--header must be NAME:TEXT, and each name may appear only once");
             }
         }
         Labels labels = new Labels(streams, named);

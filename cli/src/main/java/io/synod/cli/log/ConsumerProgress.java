@@ -1,9 +1,7 @@
 package io.synod.cli.log;
 
-import io.synod.submission.ConsumerPace;
-import io.synod.submission.ConsumerPace;
-
 import io.synod.protocol.stream.Place;
+import io.synod.submission.ConsumerPace;
 import java.util.concurrent.TimeUnit;
 
 /** Keeps the position of {@code synod tail --consumer} in the log. One thread uses it. */
@@ -11,7 +9,6 @@ final class ConsumerProgress implements LogPrinter.Progress {
 
     private static final long MOVE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    
     private final StreamClient client;
     private final String name;
     private Place stored;
@@ -36,7 +33,8 @@ final class ConsumerProgress implements LogPrinter.Progress {
         reached = next;
         hasPrinted |= printed;
         long nowNanos = System.nanoTime();
-        if (hasPrinted || stored.isNowhere() ? nowNanos - movedNanos > MOVE_NANOS : pace.isIdleMoveDue(next.instance() - stored.instance(), nowNanos)) {
+        if (hasPrinted || stored.isNowhere() ? nowNanos - movedNanos > MOVE_NANOS
+                : pace.isIdleMoveDue(next.instance() - stored.instance(), nowNanos)) {
             store();
         }
     }

@@ -43,7 +43,8 @@ public final class ClusterOption {
         Path given = file;
         Path directory = data;
         if (given != null && directory != null) {
-            throw new CommandFailure(ExitStatus.USAGE, "--data and --cluster both select a cluster; give only one of them");
+            throw new CommandFailure(ExitStatus.USAGE,
+                    "--data and --cluster both select a cluster; give only one of them");
         }
         if (given != null) {
             return readElsewhere(given);
@@ -95,7 +96,8 @@ public final class ClusterOption {
             throw new CommandFailure(ExitStatus.UNREACHABLE, unheard);
         }
         if (roster.whyUnreached() != null) {
-            err.println("synod: " + roster.whyUnreached() + ". The command still tries to reach the cluster by datagrams");
+            err.println(
+                    "synod: " + roster.whyUnreached() + ". The command still tries to reach the cluster by datagrams");
             err.flush();
         }
         return roster.file();

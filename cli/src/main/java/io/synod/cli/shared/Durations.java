@@ -15,7 +15,8 @@ public final class Durations implements ITypeConverter<Duration> {
     public Duration convert(String text) {
         Matcher matcher = TEXT.matcher(text.strip());
         if (!matcher.matches()) {
-            throw new TypeConversionException("'" + text + "' is not a duration; write, for example, 500ms, 10s, 2m or 1h");
+            throw new TypeConversionException(
+                    "'" + text + "' is not a duration; write, for example, 500ms, 10s, 2m or 1h");
         }
         long number = Long.parseLong(matcher.group(1));
         String unit = matcher.group(2);

@@ -162,7 +162,8 @@ final class Inquiry {
             // Until members change, each node has its own list of proposers and learners, and so has the file.
             named.stream()
                     .filter(node -> node.type() == NodeType.PROPOSER || node.type() == NodeType.LEARNER)
-                    .filter(node -> !isAnother(asInFile(node).http(), node)).filter(node -> mayBeInLogOf(informed, node)).forEach(nodes::add);
+                    .filter(node -> !isAnother(asInFile(node).http(), node))
+                    .filter(node -> mayBeInLogOf(informed, node)).forEach(nodes::add);
         }
         return nodes;
     }

@@ -187,7 +187,8 @@ public final class Roster {
             return null;
         }
         int sending = rings.getFirst().path("sending").asInt(0);
-        return sending == 0 ? "the cluster's datagrams are in plain text, but the file has a key: remove the key from the file"
+        return sending == 0
+                ? "the cluster's datagrams are in plain text, but the file has a key: remove the key from the file"
                 : "the cluster seals datagrams with its key " + sending + ", and the file has "
                         + (keys == null ? "no key" : "another key") + ": " + PaxosProperties.KEY_FILE
                         + " must name the client keys of this cluster (synod keygen --client)";

@@ -89,7 +89,8 @@ public sealed class Failure extends RuntimeException {
     private static String explain(ValueOutcome.Refused refused) {
         return switch (refused.reason()) {
             case TOO_LARGE -> "the value exceeds the largest size (paxos.limits.value-bytes-max)";
-            case KEY_OF_ANOTHER_VALUE -> "the key stands for another value; each value needs an idempotency key of its own";
+            case KEY_OF_ANOTHER_VALUE ->
+                    "the key stands for another value; each value needs an idempotency key of its own";
             case CONFLICT -> "a condition does not hold";
             case NOT_RUNNING -> "closed: " + refused.detail();
             case QUEUE_FULL -> "too many values are waiting in this process; the value is not in the log";

@@ -96,7 +96,8 @@ public final class Lease implements AutoCloseable {
         }
         if (isOld) {
             throw new SynodException(
-                    "the lease of '" + key + "', " + leaseMillis + " ms, ran out before the cluster confirmed it; use a longer lease");
+                    "the lease of '" + key + "', " + leaseMillis
+                            + " ms, ran out before the cluster confirmed it; use a longer lease");
         }
         return !over;
     }

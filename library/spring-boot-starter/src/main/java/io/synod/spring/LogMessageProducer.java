@@ -1,14 +1,12 @@
 package io.synod.spring;
 
-import io.synod.submission.ConsumerPace;
-import io.synod.submission.ConsumerPace;
-
 import io.synod.ConflictException;
 import io.synod.Log;
 import io.synod.LogReader;
 import io.synod.LogStream;
 import io.synod.Position;
 import io.synod.StreamEntry;
+import io.synod.submission.ConsumerPace;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
@@ -52,7 +50,6 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     private static final long RETRY_MILLIS_MAX = 10_000;
     private static final Duration STOP_WAIT = Duration.ofSeconds(20);
 
-    
     private final Log<T> log;
     private final Bookmark bookmark;
     private final String key;
@@ -248,7 +245,8 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
         /** Moves on past what was searched in vain. Otherwise retention would pass the reader of a quiet stream, and a consumer would seem behind. */
         private void keepUp(@Nullable Position searched) {
             if (searched != null && (isFiltered || bookmark instanceof Bookmark.InLog<?>)
-                    && (stored == null || pace.isIdleMoveDue(searched.instance() - stored.instance(), System.nanoTime()))) {
+                    && (stored == null
+                            || pace.isIdleMoveDue(searched.instance() - stored.instance(), System.nanoTime()))) {
                 pace.moved(true, System.nanoTime());
                 next = searched;
                 isStored = false;

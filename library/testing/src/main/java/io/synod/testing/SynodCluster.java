@@ -84,11 +84,13 @@ public final class SynodCluster implements AutoCloseable {
 
         private Builder() {}
 
+        /** Sets how many acceptors the cluster has. */
         public Builder acceptors(int count) {
             acceptors = count;
             return this;
         }
 
+        /** Sets how many proposers the cluster has. */
         public Builder proposers(int count) {
             proposers = count;
             return this;
@@ -166,6 +168,7 @@ public final class SynodCluster implements AutoCloseable {
         }
     }
 
+    /** Begins the description of a cluster, which has its defaults until the builder changes them. */
     public static Builder builder() {
         return new Builder();
     }
@@ -300,10 +303,12 @@ public final class SynodCluster implements AutoCloseable {
         }
     }
 
+    /** Sends a {@code GET} to the HTTP port of a node, and returns the answer whatever its status is. */
     public HttpResponse<String> get(String node, String path) {
         return call(node, path, HttpRequest.newBuilder().GET());
     }
 
+    /** Sends a {@code POST} to the HTTP port of a node, and returns the answer whatever its status is. */
     public HttpResponse<String> post(String node, String path, String contentType, String body) {
         return call(node, path, HttpRequest.newBuilder().header("Content-Type", contentType)
                 .POST(BodyPublishers.ofString(body)));
@@ -347,6 +352,7 @@ public final class SynodCluster implements AutoCloseable {
     public void replace(String node) {
         GenericContainer<?> container = container(node);
         container.stop();
+        addresses.remove(node);
         container.start();
     }
 

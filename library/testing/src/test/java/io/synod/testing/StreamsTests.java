@@ -188,7 +188,7 @@ class StreamsTests {
     @Test
     void aFilteredReaderKeepsUpWithValuesOfOtherStreams(Synod synod) throws InterruptedException {
         Log<String> log = synod.log(Codec.TEXT);
-        
+
         log.append(Append.of("old").to("quiet")).join();
         Instant since = log.stream("quiet").readLast(1).getFirst().time().plusMillis(1);
         await().until(() -> timeOfNextValue(log).isAfter(since));

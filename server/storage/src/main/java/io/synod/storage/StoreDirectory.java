@@ -188,7 +188,8 @@ public final class StoreDirectory implements AutoCloseable {
         return switch (identity.role()) {
             case ACCEPTOR -> "; keep it, start the acceptor on an empty directory, and bring it back with"
                     + " ./synod rejoin acceptor " + identity.id();
-            case LEARNER -> "; keep it, and start the learner on an empty directory: it takes the log from another learner";
+            case LEARNER ->
+                    "; keep it, and start the learner on an empty directory: it takes the log from another learner";
             case PROPOSER, CLIENT -> "";
         };
     }

@@ -1,23 +1,19 @@
 package io.synod.benchmarks;
 
-import io.synod.benchmarks.harness.Jvm;
-import io.synod.benchmarks.load.LibraryTarget;
-import java.io.File;
-import java.io.File;
-import io.synod.benchmarks.harness.Jvm;
-import io.synod.benchmarks.load.LibraryTarget;
-
 import io.synod.benchmarks.harness.Alternation;
 import io.synod.benchmarks.harness.BenchCluster;
 import io.synod.benchmarks.harness.ClusterBenchmark;
+import io.synod.benchmarks.harness.Jvm;
 import io.synod.benchmarks.harness.LoadStarter;
 import io.synod.benchmarks.harness.Point;
 import io.synod.benchmarks.harness.Results;
 import io.synod.benchmarks.harness.Testbed;
 import io.synod.benchmarks.harness.Timing;
+import io.synod.benchmarks.load.LibraryTarget;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.Ranges;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +43,8 @@ final class CompareBenchmark extends ClusterBenchmark {
             description = "How often each point is measured. Default: ${DEFAULT-VALUE}.")
     private int turns = 3;
 
-    @Option(names = "--calls", description = "Calls a replicated object through each checkout's library, in place of 'synod bench'.")
+    @Option(names = "--calls",
+            description = "Calls a replicated object through each checkout's library, in place of 'synod bench'.")
     private boolean calls;
 
     @Mixin
@@ -69,7 +66,7 @@ final class CompareBenchmark extends ClusterBenchmark {
         if (!calls) {
             // A new copy of an object reads the whole log, so its log is not filled with other values first.
             theirs.warm(Point.BUSY, timing.warmup().times(2));
-        ours.warm(Point.BUSY, timing.warmup().times(2));
+            ours.warm(Point.BUSY, timing.warmup().times(2));
         }
         try (Results results = new Results("load", "values/s", "this", "other")) {
             for (int turn = 0; turn < turns; turn++) {
@@ -89,7 +86,8 @@ final class CompareBenchmark extends ClusterBenchmark {
             return longer -> cluster.startBench(point, longer);
         }
         Path built = checkout.toAbsolutePath().resolve("tools/benchmarks/target");
-        Jvm jvm = new Jvm(Jvm.LIKE_BENCH.options(), built.resolve("classes") + File.pathSeparator + built.resolve("lib/*"));
+        Jvm jvm = new Jvm(Jvm.LIKE_BENCH.options(),
+                built.resolve("classes") + File.pathSeparator + built.resolve("lib/*"));
         return longer -> testbed.startLoad(jvm, LibraryTarget.class.getName(), point, longer, cluster.file(), "call");
     }
 }

@@ -273,7 +273,8 @@ final class CopyEntries implements ObjectMachine.Observer {
         CompletableFuture<Void> confirmed = parts.agreement().hold();
         if (wrongAt != 0) {
             call.completeExceptionally(
-                    new Failure.OutcomeUnknown("this copy differs from the others; the command has run at the other copies"));
+                    new Failure.OutcomeUnknown(
+                            "this copy differs from the others; the command has run at the other copies"));
         } else if (confirmed == null) {
             call.complete(result);
         } else {

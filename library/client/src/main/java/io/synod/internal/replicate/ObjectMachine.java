@@ -253,7 +253,8 @@ public final class ObjectMachine<T> {
     public @Nullable String whyNotFirst() {
         int number = copy.schema().number();
         return !hasFormerState || number == 1 ? null
-                : "the object's state was written by a library without versions, and counts as version 1. Version " + number
+                : "the object's state was written by a library without versions, and counts as version 1. Version "
+                        + number
                         + " would take it over without a migration: run the unchanged class with this library first";
     }
 

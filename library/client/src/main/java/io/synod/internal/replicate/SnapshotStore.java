@@ -123,7 +123,8 @@ final class SnapshotStore {
                 "the beginning of the log is not retained any more, and there is no snapshot of '" + name
                         + (kept ? "'" : "', since learners keep none (paxos.learner.storage=memory)")
                         + ": the object's state cannot be rebuilt"
-                        + (kept ? ". If the object is new, declare that once with this call: " + learners.get(0).howToStore(name, NEW_OBJECT) : ""));
+                        + (kept ? ". If the object is new, declare that once with this call: "
+                                + learners.get(0).howToStore(name, NEW_OBJECT) : ""));
     }
 
     /** Returns the positions of the entries that operators have had skipped, as some learners know them. */

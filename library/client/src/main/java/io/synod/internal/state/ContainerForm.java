@@ -84,7 +84,9 @@ record ContainerForm(int order, int kind, boolean isUnmodifiable) {
             int kind = Math.max(0, CLASSES.indexOf(EnumSet.class.isAssignableFrom(type) ? EnumSet.class : type));
             boolean isSubclass = kind == 0 && CLASSES.stream().skip(1).anyMatch(known -> known.isAssignableFrom(type));
             return new Traits(kind, false, isSubclass || VIEW_NAME.matcher(type.getName()).matches()
-                    ? "a " + type.getName() + " would be restored as a plain collection; copy it into a plain collection" : null);
+                    ? "a " + type.getName()
+                            + " would be restored as a plain collection; copy it into a plain collection"
+                    : null);
         }
     };
 
@@ -148,7 +150,8 @@ record ContainerForm(int order, int kind, boolean isUnmodifiable) {
         int order = in.readByte();
         int kind = in.isSnapshot() ? in.readByte() : 0;
         if ((kind & ~UNMODIFIABLE) < 0 || (kind & ~UNMODIFIABLE) >= CLASSES.size()) {
-            throw new IllegalArgumentException("a collection is damaged, or was written by a later version of this library");
+            throw new IllegalArgumentException(
+                    "a collection is damaged, or was written by a later version of this library");
         }
         return new ContainerForm(order, kind & ~UNMODIFIABLE, (kind & UNMODIFIABLE) != 0);
     }

@@ -32,7 +32,8 @@ final class Nesting {
     /** Runs the next level of the walk. */
     <T> T deeper(Supplier<T> level) {
         if (++depth > depthMax) {
-            throw new IllegalArgumentException("objects are nested deeper than " + depthMax + ", or refer to themselves in a cycle");
+            throw new IllegalArgumentException(
+                    "objects are nested deeper than " + depthMax + ", or refer to themselves in a cycle");
         }
         T result = depth % ON_OTHER_THREADS == ON_FIRST_THREAD ? onAnotherThread(level) : level.get();
         depth--;

@@ -59,7 +59,8 @@ public final class ObjectState {
             fields.values().forEach(field -> initials.put(field, initialOf(field)));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("the state of " + object.getClass().getSimpleName()
-                    + " cannot be stored: " + e.getMessage() + ". To leave a field out of the state, make it transient", e);
+                    + " cannot be stored: " + e.getMessage() + ". To leave a field out of the state, make it transient",
+                    e);
         }
     }
 

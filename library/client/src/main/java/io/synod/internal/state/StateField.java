@@ -39,7 +39,8 @@ final class StateField {
             for (Field field : own) {
                 if (field.isSynthetic() && !Modifier.isStatic(field.getModifiers())) {
                     throw new IllegalArgumentException(
-                            type.getName() + " refers to the enclosing object of an inner class; make the class static or a record");
+                            type.getName()
+                                    + " refers to the enclosing object of an inner class; make the class static or a record");
                 }
                 if (!Modifier.isStatic(field.getModifiers()) && !isLeftOut(field)) {
                     all.add(field);

@@ -53,7 +53,8 @@ public final class TypeTable {
         }
         int kind = in.readByte();
         if (number != types.size() || kind < 0 || kind >= StoredType.Kind.values().length) {
-            throw new IllegalArgumentException("a stored type is damaged, or was written by a later version of this library");
+            throw new IllegalArgumentException(
+                    "a stored type is damaged, or was written by a later version of this library");
         }
         StoredType type = new StoredType(StoredType.Kind.values()[kind], in.readText());
         types.add(type);

@@ -92,8 +92,10 @@ public record ReplicaSettings(int id, @Nullable String members, @Nullable Path d
         }
         if (!address.isLoopbackAddress() && given.find(KEY_FILE) == null && given.find(KEYS) == null
                 && !given.get(ALLOW_PLAINTEXT)) {
-            throw KEY_FILE.refuse(null, "a member at " + own + " needs the cluster's key: call keyFile(...) with a file whose line is '1 cluster "
-                    + "' followed by 32 random bytes in Base64. All members need the same key");
+            throw KEY_FILE.refuse(null,
+                    "a member at " + own
+                            + " needs the cluster's key: call keyFile(...) with a file whose line is '1 cluster "
+                            + "' followed by 32 random bytes in Base64. All members need the same key");
         }
         try {
             if (!address.isLoopbackAddress() && NetworkInterface.getByInetAddress(address) == null) {

@@ -128,7 +128,8 @@ public final class SimulatedLog {
         CallResult result = run(() -> copy.machine().query(call), call.toString(), position, who);
         if (before != stateOf(copy)) {
             throw failure(position,
-                    who + " changed its state by the query " + call + "; a method that changes the state must be a command");
+                    who + " changed its state by the query " + call
+                            + "; a method that changes the state must be a command");
         }
         queries.add(new Answered(copy.code(), call, position, copy.machine().hashOf(call, result),
                 who + " " + textOf(result)));

@@ -274,15 +274,16 @@ public final class StreamIndex implements AutoCloseable {
         public long firstFrom(long instance) {
             return !asks() ? instance : ask(instance, instance, (opened, indexed) -> {
                 long first = Math.min(indexed.end().instance(), opened.firstFrom(filter, instance));
-// Retention may have dropped segments meanwhile, which the reader must be told.
+                // Retention may have dropped segments meanwhile, which the reader must be told.
                 return instance < log.first() ? instance : first;
             });
         }
 
         @Override
         public long lastUpTo(long instance) {
-            return !asks() ? instance : ask(instance, instance, (opened, indexed) -> Math.max(indexed.first() - 1, opened.lastUpTo(filter, instance)));
-}
+            return !asks() ? instance : ask(instance, instance,
+                    (opened, indexed) -> Math.max(indexed.first() - 1, opened.lastUpTo(filter, instance)));
+        }
     }
 
     /** Returns what lies at and after a position; null if that is not retained, or too much to count while the index is being made. */

@@ -163,7 +163,8 @@ public final class CatchUpClient {
     private void waitForPeer() throws InterruptedException {
         if (!waitingTold) {
             waitingTold = true;
-            log.warn("No other learner gives instance {}; the learners that were asked are {} (paxos.learner.peers)", progress().next(),
+            log.warn("No other learner gives instance {}; the learners that were asked are {} (paxos.learner.peers)",
+                    progress().next(),
                     peers.stream().map(PeerSource::peer).toList());
         }
         rest(RETRY_NANOS);

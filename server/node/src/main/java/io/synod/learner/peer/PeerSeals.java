@@ -70,7 +70,8 @@ public final class PeerSeals {
         }
         byte[] asked = bytes(exchange.requestHeader(ASKED));
         if (asked == null) {
-            throw ProblemException.badRequest("this cluster has a key, so a learner that asks must send " + ASKED + ", " + 2 * TransferCipher.SALT_BYTES + " hexadecimal digits");
+            throw ProblemException.badRequest("this cluster has a key, so a learner that asks must send " + ASKED + ", "
+                    + 2 * TransferCipher.SALT_BYTES + " hexadecimal digits");
         }
         byte[] answered = draw();
         SealKey key = ring.sending();

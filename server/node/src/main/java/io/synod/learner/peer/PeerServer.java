@@ -253,7 +253,8 @@ public final class PeerServer {
                     "this learner stopped since its log may be wrong: " + log.stopped());
         }
         if (!transfers.tryAcquire()) {
-            throw ProblemException.overloaded("too many learners are taking the log from this learner at the same time");
+            throw ProblemException
+                    .overloaded("too many learners are taking the log from this learner at the same time");
         }
     }
 }

@@ -247,7 +247,8 @@ final class PeerSource {
             }
             return beginnings;
         } catch (IllegalArgumentException e) {
-            throw new IOException("a list of checkpoints has a line that describes no checkpoint: " + e.getMessage(), e);
+            throw new IOException("a list of checkpoints has a line that describes no checkpoint: " + e.getMessage(),
+                    e);
         }
     }
 

@@ -20,7 +20,8 @@ final class ClientStatusLogger implements OutputSink {
             case ClientOutput.SessionLost lost -> log.warn("Session {} is lost; another is opened", lost.session());
             case LearnerStarted started ->
                     log.info("Follows log {} from instance {}", started.logId(), started.first());
-            case LearnerStopped stopped -> log.warn("The client no longer sees the log: {}; it starts following the log again", stopped.detail());
+            case LearnerStopped stopped -> log
+                    .warn("The client no longer sees the log: {}; it starts following the log again", stopped.detail());
             case LearnerNotice notice -> log.debug("{}", notice);
             default -> {}
         }

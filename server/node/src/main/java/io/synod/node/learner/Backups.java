@@ -171,7 +171,8 @@ public final class Backups {
             return described(held.first(), held.last(), files);
         } catch (IOException e) {
             drop(name);
-            logger.error("A backup was refused, since part of what this learner stored cannot be read: {}", e.getMessage());
+            logger.error("A backup was refused, since part of what this learner stored cannot be read: {}",
+                    e.getMessage());
             throw ProblemException.conflict(ProblemType.DAMAGED,
                     "part of what this learner stored cannot be read (" + e.getMessage()
                             + "): take the copy of another learner");

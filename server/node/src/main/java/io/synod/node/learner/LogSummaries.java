@@ -1,13 +1,11 @@
 package io.synod.node.learner;
 
-import io.synod.runtime.StorageState;
-import io.synod.runtime.StorageState;
-
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.LogSearch;
 import io.synod.learner.storage.LearnerStore;
 import io.synod.learner.storage.Retention;
 import io.synod.logging.Logger;
+import io.synod.runtime.StorageState;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -76,7 +74,8 @@ public final class LogSummaries {
             StorageState disk = store.state();
             recent = new Recent(new LogSummary(log.first(),
                     millis == 0 || millis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(millis).toString(),
-                    disk.directory() == null ? null : disk.usedBytes(), disk.directory() == null ? null : disk.freeBytes(), limit(retention.bytesMax()),
+                    disk.directory() == null ? null : disk.usedBytes(),
+                    disk.directory() == null ? null : disk.freeBytes(), limit(retention.bytesMax()),
                     limit(retention.instancesMax()), limit(retention.ageMillisMax()),
                     all.size(), all.stream().sorted(urgency.reversed()).limit(CONSUMERS_SHOWN).toList()), all);
         } catch (InterruptedException | RuntimeException e) {

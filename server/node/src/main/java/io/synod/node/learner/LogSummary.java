@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param freeBytes what is left on the disk; null for a learner without one
 * @param consumers at most twenty: first those that retention is nearest to, then those with the most values before them
 */
-public record LogSummary(long firstInstance, @Nullable String firstTime, @Nullable Long usedBytes, @Nullable Long freeBytes,
+public record LogSummary(long firstInstance, @Nullable String firstTime, @Nullable Long usedBytes,
+        @Nullable Long freeBytes,
         @Nullable Long retentionBytes,
         @Nullable Long retentionInstances, @Nullable Long retentionAgeMillis, int consumerCount,
         List<Consumers.Described> consumers) {}

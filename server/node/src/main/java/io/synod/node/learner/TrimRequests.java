@@ -38,7 +38,8 @@ final class TrimRequests {
         try {
             if (!loop.execute((nowNanos, effects) -> learner.requestTrim(number, instance, excluded, nowNanos,
                     effects))) {
-                throw new LoopUnavailableException("the learner cannot take the request to trim: its queue is full, or its loop has ended");
+                throw new LoopUnavailableException(
+                        "the learner cannot take the request to trim: its queue is full, or its loop has ended");
             }
             return outcome.get(OUTCOME_MILLIS_MAX, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {

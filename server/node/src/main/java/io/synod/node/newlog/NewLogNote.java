@@ -54,7 +54,7 @@ public final class NewLogNote {
             }
             if (!note.isEmpty()) {
                 NewLog log = logOf(note);
-if (superseded(note, SUPERSEDES_CONTINUES).contains(continuation(configured))) {
+                if (superseded(note, SUPERSEDES_CONTINUES).contains(continuation(configured))) {
                     overrides.putAll(log.continuationProperty());
                 }
                 if (superseded(note, SUPERSEDES_MEMBERS).contains(members(configured))) {
@@ -91,7 +91,8 @@ if (superseded(note, SUPERSEDES_CONTINUES).contains(continuation(configured))) {
                 "# Written for synod recover or synod restore. It wins over the configured values that it supersedes.",
                 "continues=" + log.continuation(), "members=" + NewLog.text(log.members()), "phase1=" + log.phase1(),
                 "phase2=" + log.phase2(), supersedes(former, SUPERSEDES_CONTINUES, continuation(running)),
-                supersedes(former, SUPERSEDES_MEMBERS, members(running)), isUnused ? UNUSED + "=true" : "# The node has started with this note."));
+                supersedes(former, SUPERSEDES_MEMBERS, members(running)),
+                isUnused ? UNUSED + "=true" : "# The node has started with this note."));
     }
 
     private static Properties read(Path file) throws IOException {

@@ -140,7 +140,8 @@ class NewLogsTests {
         NodeDescription onDisk = configured("cluster.replicas=" + String.join(",", addresses));
 
         for (int start = 0; start < 2; start++) {
-            assertThat(NewLogNote.overrides(onDisk)).containsEntry(REPLICAS, addresses.get(0) + ",-," + addresses.get(2));
+            assertThat(NewLogNote.overrides(onDisk)).containsEntry(REPLICAS,
+                    addresses.get(0) + ",-," + addresses.get(2));
         }
     }
 }

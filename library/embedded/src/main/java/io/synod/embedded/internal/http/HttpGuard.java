@@ -150,7 +150,8 @@ final class HttpGuard {
         String host = Objects.requireNonNullElse(head.header("Host"), "").replaceFirst(":[0-9]*$", "");
         if (open && !HostNames.isNobodyElses(host) && !ownHosts.contains(host.toLowerCase(Locale.ROOT))) {
             throw new ProblemException(HttpURLConnection.HTTP_FORBIDDEN, ProblemType.FOREIGN_HOST, "this member is not"
-                    + " called '" + host + "': call it by localhost, by an IP address or by its name in the list of members");
+                    + " called '" + host
+                    + "': call it by localhost, by an IP address or by its name in the list of members");
         }
     }
 
