@@ -1,5 +1,11 @@
 package io.synod.learner.index;
 
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeSet;
+
+import org.rocksdb.IndexType;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.StreamFilter;
@@ -50,12 +56,28 @@ final class IndexTable implements AutoCloseable {
 
     /** The search for a prefix looks at so many entries of a segment at most. A prefix that has more is found sooner in the log itself. */
     private static final int PREFIX_ENTRIES_MAX = 20_000;
+    private static final int CANDIDATES_MAX = 64;
 
     /** Stands for the instances that cannot be read here. They may have values of any stream, so every reader must meet them. No stream has this name. */
     private static final StreamFilter.Pattern DAMAGED = new StreamFilter.Pattern(Bytes.EMPTY, false);
 
     /** How much the log has before an instance, counted from where the index began. */
     record Totals(long instance, long values, long bytes) {}
+
+    /** The only instances from one on and before an end that may have a value of a filter. */
+    record Candidates(long from, long end, NavigableSet<Long> instances) {
+
+        static final Candidates NONE = new Candidates(0, 0, Collections.emptyNavigableSet());
+
+        boolean covers(long instance) {
+            return instance >= from && instance < end;
+        }
+
+        /** Returns the first candidate from an instance on, or the end. */
+        long firstFrom(long instance) {
+            return Math.min(end, Objects.requireNonNullElse(instances.ceiling(instance), end));
+        }
+    }
 
     /**
      * How far the table is.
@@ -77,12 +99,14 @@ final class IndexTable implements AutoCloseable {
 
     IndexTable(Path directory) throws RocksDBException {
         // The blocks of the files' indexes live in the cache too, so memory does not grow with the number of streams.
+        // They are partitioned, or each seek in a large table would load the whole index of a file again.
         options = new Options().setCreateIfMissing(true).setWriteBufferSize(MEMTABLE_BYTES).setMaxOpenFiles(128)
                 .setKeepLogFileNum(1)
                 .setInfoLogLevel(InfoLogLevel.ERROR_LEVEL).setStatsDumpPeriodSec(0)
                 .setTargetFileSizeBase(MEMTABLE_BYTES / 2)
                 .setTableFormatConfig(
-                        new BlockBasedTableConfig().setBlockCache(cache).setCacheIndexAndFilterBlocks(true));
+                        new BlockBasedTableConfig().setBlockCache(cache).setCacheIndexAndFilterBlocks(true)
+ .setIndexType(IndexType.kTwoLevelIndexSearch).setPinTopLevelIndexAndFilter(true));
         try {
             db = RocksDB.open(options, directory.toString());
         } catch (RocksDBException e) {
@@ -94,8 +118,10 @@ final class IndexTable implements AutoCloseable {
                 segments.add(ByteBuffer.wrap(iterator.key()).getLong(1));
             }
         }
-        try {
-            hasDamaged = firstFrom(DAMAGED, 0) != Long.MAX_VALUE;
+        try (RocksIterator iterator = db.newIterator()) {
+            Set<Long> damaged = new HashSet<>();
+            var unused = gather(iterator, DAMAGED, 0, Long.MAX_VALUE, damaged);
+            hasDamaged = !damaged.isEmpty();
         } catch (RocksDBException e) {
             close();
             throw e;
@@ -180,25 +206,37 @@ final class IndexTable implements AutoCloseable {
         db.deleteFilesInRanges(db.getDefaultColumnFamily(), List.of(key(ENTRY, 0), key(ENTRY, kept)), false);
     }
 
-    /** Returns the first instance from one on that may have a value of a filter; the greatest number if none that is indexed has. */
-    long firstFrom(StreamFilter filter, long instance) throws RocksDBException {
-        long first = hasDamaged ? firstFrom(DAMAGED, instance) : Long.MAX_VALUE;
-        for (StreamFilter.Pattern pattern : filter.patterns()) {
-            first = Math.min(first, firstFrom(pattern, instance));
+    /** Returns the next instances from one on that may have a value of a filter, as far as that is cheap to find, and at most up to an end. */
+    Candidates candidates(StreamFilter filter, long from, long end) throws RocksDBException {
+        NavigableSet<Long> instances = new TreeSet<>();
+        try (RocksIterator iterator = db.newIterator()) {
+            long complete = hasDamaged ? gather(iterator, DAMAGED, from, end, instances) : end;
+            for (StreamFilter.Pattern pattern : filter.patterns()) {
+                complete = gather(iterator, pattern, from, complete, instances);
+            }
+            return new Candidates(from, complete, instances);
         }
-        return first;
     }
 
-    private long firstFrom(StreamFilter.Pattern pattern, long instance) throws RocksDBException {
-        try (RocksIterator iterator = db.newIterator()) {
-            for (long segment : segments.tailSet(Objects.requireNonNullElse(segments.floor(instance), instance))) {
-                long found = search(iterator, segment, pattern, Math.max(instance, segment), true);
-                if (found != 0) {
-                    return found;
+    /** Adds the next instances of a pattern before an end, and returns the instance before which none is missing. */
+    private long gather(RocksIterator iterator, StreamFilter.Pattern pattern, long from, long end, Set<Long> instances) throws RocksDBException {
+        // A step to the next entry of a name costs far less than a seek. The entries of a prefix are not in the order of instances.
+        int left = pattern.isPrefix() ? 1 : CANDIDATES_MAX;
+        for (long segment : segments.tailSet(Objects.requireNonNullElse(segments.floor(from), from))) {
+            byte[] start = start(segment, pattern.name(), 1).array();
+            long found = segment >= end ? end : search(iterator, segment, pattern, Math.max(from, segment), true);
+            for (; found != 0; found = instanceAt(iterator, start)) {
+                if (found >= end) {
+                    return end;
                 }
+                instances.add(found);
+                if (--left == 0) {
+                    return found + 1;
+                }
+                iterator.next();
             }
         }
-        return Long.MAX_VALUE;
+        return end;
     }
 
     /** Returns the last instance up to one that may have a value of a filter; 0 if none that is indexed has. */

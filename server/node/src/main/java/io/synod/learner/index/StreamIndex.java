@@ -250,6 +250,8 @@ public final class StreamIndex implements AutoCloseable {
         private final StreamFilter filter;
         private final int patience;
         private int inVain;
+        private IndexTable.Candidates candidates = IndexTable.Candidates.NONE;
+        private LogId candidatesOf = LogId.UNKNOWN;
 
         Selected(StreamFilter filter) {
             this.filter = filter;
@@ -272,11 +274,16 @@ public final class StreamIndex implements AutoCloseable {
 
         @Override
         public long firstFrom(long instance) {
-            return !asks() ? instance : ask(instance, instance, (opened, indexed) -> {
-                long first = Math.min(indexed.end().instance(), opened.firstFrom(filter, instance));
-                // Retention may have dropped segments meanwhile, which the reader must be told.
-                return instance < log.first() ? instance : first;
-            });
+            if (!asks()) {
+                return instance;
+            }
+            LogId present = log.logId();
+            if (!candidates.covers(instance) || !present.equals(candidatesOf)) {
+                candidatesOf = present;
+                candidates = ask(instance, IndexTable.Candidates.NONE, (opened, indexed) -> opened.candidates(filter, instance, indexed.end().instance()));
+            }
+            // Retention may have dropped segments meanwhile, which the reader must be told.
+            return candidates.covers(instance) && instance >= log.first() ? candidates.firstFrom(instance) : instance;
         }
 
         @Override

@@ -1,0 +1,80 @@
+package io.synod.learner.index;
+
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksDB;
+import java.util.ArrayList;
+import org.junit.jupiter.api.BeforeAll;
+import io.synod.protocol.Bytes;
+import java.util.List;
+import io.synod.protocol.LogId;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Path;
+import java.util.Random;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import io.synod.protocol.stream.StreamFilter;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class IndexTableTests {
+
+    private static final long END = 2_000;
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init") // set by JUnit
+    Path directory;
+
+    @BeforeAll
+    static void loadTheEngine() {
+        RocksDB.loadLibrary();
+    }
+
+    /** One name has more entries than one lookup gathers, one is the prefix of another, and the damaged instances must stop every reader. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "ab", "rare", "none", "a*", "rare,ab"})
+    void aReaderMeetsExactlyTheInstancesOfItsStreamsAndTheDamagedOnesAlsoAfterARestart(String names) throws RocksDBException {
+        Random random = new Random(1);
+        List<Long> expected = new ArrayList<>();
+        try (IndexTable table = new IndexTable(directory)) {
+            for (long instance = 1; instance < END; instance++) {
+                if (instance % 300 == 1) {
+                    table.beginSegment(instance);
+                }
+                String stream = random.nextInt(200) == 0 ? "rare" : List.of("a", "ab", "b").get(random.nextInt(3));
+                if (instance % 777 == 0) {
+                    table.addDamaged(instance);
+                    expected.add(instance);
+                    continue;
+                }
+                table.add(Bytes.ofUtf8(stream), instance);
+                if (names.equals("a*") ? stream.startsWith("a") : List.of(names.split(",", -1)).contains(stream)) {
+                    expected.add(instance);
+                }
+            }
+            table.commit(new IndexTable.Progress(new LogId(7), 1, new IndexTable.Totals(END, 0, 0), 0));
+        }
+
+        StreamFilter filter = StreamFilter.of(List.of(names.split(",", -1)));
+        try (IndexTable table = new IndexTable(directory)) {
+            assertThat(forwards(table, filter)).isEqualTo(expected);
+            List<Long> backwards = new ArrayList<>();
+            for (long found = table.lastUpTo(filter, END); found > 0; found = table.lastUpTo(filter, found - 1)) {
+                backwards.add(found);
+            }
+            assertThat(backwards).isEqualTo(expected.reversed());
+        }
+    }
+
+    private static List<Long> forwards(IndexTable table, StreamFilter filter) throws RocksDBException {
+        List<Long> met = new ArrayList<>();
+        for (long from = 1; from < END;) {
+            IndexTable.Candidates candidates = table.candidates(filter, from, END);
+            for (long found = candidates.firstFrom(from); found < candidates.end(); found = candidates.firstFrom(found + 1)) {
+                met.add(found);
+            }
+            from = candidates.end();
+        }
+        return met;
+    }
+}
