@@ -36,7 +36,8 @@ function shown({ value, encoding }) {
 export function clock(time) {
   if (!time) return '–';
   const date = new Date(time);
-  return date.toDateString() === new Date().toDateString() ? date.toLocaleTimeString() : date.toLocaleString();
+  const hours = { hourCycle: 'h23' };
+  return date.toDateString() === new Date().toDateString() ? date.toLocaleTimeString([], hours) : date.toLocaleString([], hours);
 }
 
 /** A row of the list. */

@@ -121,14 +121,18 @@ class KeyedValueTests {
 
     @Test
     void t11AnAppendThatWaitsWhileTheLogChangesIsNotSentToTheNewLog() {
-        ScriptedCluster idle = ScriptedCluster.open(SETTINGS);
-        idle.beginOtherLog();
+        
+        cluster.beginOtherLog();
+        // An append waits while the client has no session.
+        while (cluster.outputs.stream().noneMatch(ClientOutput.SessionLost.class::isInstance)) {
+            cluster.pass(100);
+        }
         Bytes append = AtomicAppend
                 .of(true, List.of(), List.of(), List.of(new AtomicAppend.Condition("s", new Place(40, 0)))).toBytes();
-        var unused = idle.client.submit(0, ValueKey.of(Bytes.ofUtf8("k"), append), append, idle.nowNanos());
+        var unused = cluster.client.submit(0, ValueKey.of(Bytes.ofUtf8("k"), append), append, cluster.nowNanos());
 
-        idle.pass(3_000);
+        cluster.pass(3_000);
 
-        assertThat(idle.outputs).contains(new ClientOutput.Refused(0, 1, 1, RefusalReason.NOT_SENT));
+        assertThat(cluster.outputs).contains(new ClientOutput.Refused(0, 1, 1, RefusalReason.NOT_SENT));
     }
 }
