@@ -114,7 +114,7 @@ class LearnerRules {
         return newest + 1;
     }
 
-    /** Returns whether an answer counts: only if the members that are asked include the store that gave it (rule M12). */
+    /** Returns whether an answer counts: only if the members that are asked include the store that gave it (rule M11). */
     boolean isOfMember(Membership members, int acceptor, StorageId store) {
         return members.names(acceptor, store);
     }
