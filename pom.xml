@@ -25,6 +25,9 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0</url>
     </license>
   </licenses>
+  <developers>
+    <developer/>
+  </developers>
   <scm>
     <connection/>
     <developerConnection/>
