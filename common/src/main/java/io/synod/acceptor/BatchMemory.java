@@ -109,7 +109,7 @@ final class BatchMemory {
         Accepted found = readLast.get(instance);
         if (found == null || AcceptedBatches.batchOf(found).length() != pages.batchBytes(instance)) {
             throw new UnreadableBatchException("it has " + (found == null ? "nothing" : "another batch")
-                    + " in instance " + instance + ", where one of " + pages.batchBytes(instance)
+                    + " in instance " + instance + ", where a batch of " + pages.batchBytes(instance)
                     + " bytes was accepted");
         }
         return found;

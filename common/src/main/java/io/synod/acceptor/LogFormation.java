@@ -411,7 +411,8 @@ final class LogFormation {
             return removed + "; stop it, empty its directory, start it again, and add it to the members";
         }
         if (outForLearners) {
-            return "it has lost nothing, and would give that up (" + reason + "); then start it again";
+            return "it has lost nothing, and a rejoin would discard what it holds (" + reason
+                + "); then start it again";
         }
         return switch (remedy()) {
             case NEW_CLUSTER ->
@@ -423,7 +424,7 @@ final class LogFormation {
             case NONE, REJOIN -> switch (status) {
                 case VOTING -> "it votes: there is nothing to rejoin";
                 case FORMING -> "its log is being formed (" + waitingFor()
-                        + "): whether it has lost anything is known when those have answered";
+                        + "): whether it has lost anything is known when those acceptors have answered";
                 case OUT, REJOINING -> null;
             };
         };
@@ -514,7 +515,8 @@ final class LogFormation {
                         + (formsAtOtherLevel(peer.logId)
                                 ? ": they form logs at different protocol levels; give all the same version and"
                                         + " paxos.cluster.forming-level"
-                                : ": an acceptor was restarted or wiped before the log was formed, or all were after"));
+                                : ": an acceptor was restarted or wiped before the log was formed, or all acceptors"
+                                    + " were restarted or wiped afterwards"));
                 return;
             }
         }

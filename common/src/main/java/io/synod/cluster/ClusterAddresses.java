@@ -55,7 +55,7 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
     public static ClusterAddresses of(PropertyValues cluster) {
         String name = cluster.get(CLUSTER_NAME);
         if (name.isBlank()) {
-            throw CLUSTER_NAME.refuse(name, "must be any text but an empty one");
+            throw CLUSTER_NAME.refuse(name, "must not be empty");
         }
         Map<NodeId, PeerAddress> addresses = new LinkedHashMap<>();
         ClusterLayout layout;

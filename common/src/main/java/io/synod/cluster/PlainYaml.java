@@ -46,7 +46,7 @@ final class PlainYaml {
             }
             int indent = line.length() - content.length();
             if (!line.startsWith(" ".repeat(indent))) {
-                throw refused(i + 1, "it is indented with something else than spaces, such as a tab");
+                throw refused(i + 1, "it is indented with something other than spaces, such as a tab");
             }
             if (line.startsWith("---") || line.equals("...")) {
                 throw refused(i + 1, "only one document is read");
@@ -100,7 +100,8 @@ final class PlainYaml {
         }
         Line after = next();
         if (after != null && after.indent > indent) {
-            throw refused(after.number, "it is indented more than the line before, which ends there; " + PLAIN);
+            throw refused(after.number,
+                "it is indented more than the line before, whose value cannot continue here; " + PLAIN);
         }
     }
 
@@ -150,7 +151,7 @@ final class PlainYaml {
             return;
         }
         if (!value.endsWith("]")) {
-            throw refused(line.number, "a list in brackets ends in the same line");
+            throw refused(line.number, "a list in brackets must end on the line where it begins");
         }
         List<String> elements = elements(value.substring(1, value.length() - 1));
         for (int i = 0; i < elements.size(); i++) {
@@ -229,7 +230,7 @@ final class PlainYaml {
     private static String scalar(Line line, String text, boolean value) {
         if (isQuoted(text)) {
             if (endOfQuotes(text, 0) != text.length() - 1 || text.length() == 1) {
-                throw refused(line.number, "quotes end with the value, in the same line");
+                throw refused(line.number, "the closing quote must end the value, on the same line");
             }
             String inside = text.substring(1, text.length() - 1);
             return text.startsWith("'") ? inside.replace("''", "'") : unescaped(line, inside);

@@ -235,7 +235,7 @@ final class SnapshotCodec {
     private static int count(ByteBuffer in, int bytesEach, int max) {
         int count = in.getInt();
         if (count < 0 || count > max || (long) count * bytesEach > in.remaining()) {
-            throw new IllegalArgumentException("a snapshot that names " + count + " of something, and has "
+            throw new IllegalArgumentException("a snapshot that announces " + count + " entries, and has "
                     + in.remaining() + " bytes left");
         }
         return count;

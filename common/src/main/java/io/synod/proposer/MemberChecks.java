@@ -61,7 +61,7 @@ final class MemberChecks {
         if (node.equals(self)) {
             // The only proposer cannot simply restart at another address: no leader would be left to tell the other
             // nodes of the move.
-            return new RefusedException(node + " leads, so it runs where it is: "
+            return new RefusedException(node + " leads, so it still runs at its old address: "
                     + (next.proposers().size() == 1 ? "add another proposer, then " : "")
                     + "stop it there, and start it at the new address first");
         }
@@ -100,9 +100,9 @@ final class MemberChecks {
         }
         return holding >= needed ? null
                 : new RefusedException("only learners have the log up to instance " + trimmed + ", and " + holding
-                        + " of those that stay say that they hold it, where " + needed
-                        + " must: start them, upgrade those of an earlier version, or add another learner and let it"
-                        + " catch up first", true);
+                        + " of the learners that stay report that they hold it, but " + needed
+                        + " must hold it: start those learners, upgrade any of an earlier version, or add another"
+                        + " learner and let it catch up first", true);
     }
 
     private boolean isOfLog(Report report) {

@@ -64,8 +64,8 @@ final class MembershipChanges {
             return "the leader has proposed something that is not decided yet";
         }
         if (!decides) {
-            return "the members before it decide up to instance " + (all.start() - 1) + ", and " + known.watermark()
-                    + " are decided";
+            return "the former members must decide up to instance " + (all.start() - 1)
+                    + ", and the log is decided up to instance " + known.watermark();
         }
         long below = all.start() - 1;
         int trimmed = 0;

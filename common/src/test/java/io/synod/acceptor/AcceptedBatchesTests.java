@@ -300,6 +300,6 @@ class AcceptedBatchesTests {
         store.entries.clear();
         batches.trim(0);
         assertThatExceptionOfType(UnreadableBatchException.class).isThrownBy(() -> batches.get(1))
-                .withMessageContaining("nothing in instance 1, where one of 10 bytes was accepted");
+                .withMessageContaining("nothing in instance 1, where a batch of 10 bytes was accepted");
     }
 }

@@ -225,7 +225,7 @@ class ClusterFileTests {
             synod.http.lerner-0=127.0.0.1:1           | synod.http.lerner-0 (line 1) is not known; must be synod.trimmer
             paxos.cluster.acceptors[1]=127.0.0.1:1    | paxos.cluster.acceptors[0] is not set; ids start at 0 and have no gap
             paxos.cluster.name=${NAME:orders}         | paxos.cluster.name is '${NAME:orders}'; only services fill in ${...}
-            paxos.cluster.name=                       | paxos.cluster.name is ''; must be any text but an empty one
+            paxos.cluster.name=                       | paxos.cluster.name is ''; must not be empty
             paxos.quorum.phase2=9                     | paxos.quorum.phase2 is '9'; must be between 1 and 3, since the cluster has 3 acceptors
             synod.http.learner-0=here                 | synod.http.learner-0 is 'here'; must be host:port
             """)

@@ -61,7 +61,7 @@ final class Elsewhere {
                 new LocalServices(calls(), ANSWER_MAX).roster(ClusterOption.readElsewhere(file())).requireReached();
         if (!roster.isTold()) {
             throw new CommandFailure(ExitStatus.UNREACHABLE,
-                    "nobody that " + file + " names says who the members are; 'synod status' says what runs");
+                    "no node named in " + file + " reports who the members are; 'synod status' says what runs");
         }
         return roster;
     }

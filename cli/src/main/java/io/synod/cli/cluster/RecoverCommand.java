@@ -157,7 +157,8 @@ public final class RecoverCommand implements Callable<Integer> {
             more.forEach(spec.commandLine().getOut()::println);
             spec.commandLine().getOut().flush();
             throw new CommandFailure(ExitStatus.REFUSED, "nothing was done; "
-                    + (found.hasSurplus() ? "--give-up --yes" : "--yes") + " does it, and there is no way back");
+                    + (found.hasSurplus() ? "--give-up --yes" : "--yes")
+                    + " begins the new log, which cannot be undone");
         }
         requireConsent(found);
     }
@@ -227,8 +228,9 @@ public final class RecoverCommand implements Callable<Integer> {
                 return remains;
             }
             if (System.nanoTime() - endNanos > 0) {
-                throw new CommandFailure(ExitStatus.FAILED, "the learners do not come to rest: one has delivered up to "
-                        + remains.delivered() + ", and stored up to " + remains.durable());
+                throw new CommandFailure(ExitStatus.FAILED, "the learners have not finished storing the log:"
+                        + " one has delivered up to instance " + remains.delivered() + ", and stored up to instance "
+                        + remains.durable());
             }
             before = remains.delivered();
         }

@@ -70,8 +70,8 @@ record Remains(ClusterState state, List<Integer> lostAcceptors, List<Integer> lo
         if (learners().stream().allMatch(learner -> learner.durable() < 1)) {
             List<ServiceState> unheard = unheardLearners();
             throw new CommandFailure(ExitStatus.UNREACHABLE, unheard.isEmpty()
-                    ? "no learner that is left has any of the log: only a backup helps (synod restore)"
-                    : "no learner says what it has, and " + absent(unheard) + ": " + restarts(unheard)
+                    ? "none of the remaining learners has any of the log: only a backup helps (synod restore)"
+                    : "no learner reports any of the log, and " + absent(unheard) + ": " + restarts(unheard)
                             + " first; without any learner, only a backup helps (synod restore)");
         }
     }
@@ -81,7 +81,7 @@ record Remains(ClusterState state, List<Integer> lostAcceptors, List<Integer> lo
         if (!unheard.isEmpty()) {
             throw new CommandFailure(ExitStatus.REFUSED, absent(unheard)
                     + ", and may have more of the log than the learners that answer: " + restarts(unheard)
-                    + " first; --lost-learners " + ids(unheard) + " gives that up");
+                    + " first; --lost-learners " + ids(unheard) + " gives up their data");
         }
     }
 

@@ -54,7 +54,8 @@ final class Replacing {
                 String name = view.at("/node/name").asString("");
                 if (!name.matches(type.label() + "-\\d{1,2}")) {
                     throw new CommandFailure(ExitStatus.REFUSED,
-                            "nothing was changed: the service at " + address + " is '" + name + "', and no " + type);
+                            "nothing was changed: the service at " + address + " is '" + name
+                                + "', which is no " + type);
                 }
                 return NodeId.parse(name);
             }
@@ -86,9 +87,10 @@ final class Replacing {
             if (hasFormer) {
                 // A mistyped address must not make the cluster smaller.
                 throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: " + next
-                        + " is a member already; if it was added for " + former + ", members remove does the rest");
+                        + " is a member already; if it was added to replace " + former
+                        + ", 'synod members remove' completes the replacement");
             }
-            progress.line("nothing was changed: " + former + " is no member, and " + next + " is one already");
+            progress.line("nothing was changed: " + former + " is no member, and " + next + " is a member already");
             return before;
         }
         if (!hasFormer) {
@@ -103,7 +105,7 @@ final class Replacing {
             return change(put, former);
         }
         progress.line(next + " is added first, since it can take the log only from " + former
-                + ". If this command is interrupted after that, members remove does the rest");
+                + ". If this command is interrupted after that, 'synod members remove' completes the replacement");
         try {
             members.change(Map.of("put", put));
         } catch (CommandFailure e) {

@@ -143,7 +143,7 @@ public final class Site {
                 var _ = site.refresh(roster);
             }
         } catch (IOException | CommandFailure | ConfigurationException e) {
-            say.accept(clusterFile + " is not up to date, which synod init --refresh mends: " + e.getMessage());
+            say.accept(clusterFile + " is not up to date (synod init --refresh updates it): " + e.getMessage());
         }
     }
 

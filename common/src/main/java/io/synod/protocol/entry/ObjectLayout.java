@@ -121,7 +121,7 @@ public final class ObjectLayout {
         ByteBuffer in = ByteBuffer.wrap(checkpoint);
         if (checkpoint.length < HEADER_BYTES || in.get() != FORMAT) {
             throw new IllegalArgumentException(
-                    "it is no snapshot of an object, or one of a later version of this library");
+                    "it is not a snapshot of an object, or a later version of this library wrote it");
         }
         byte[] snapshot = readBytes(in).toByteArray();
         List<Value> later = new ArrayList<>();

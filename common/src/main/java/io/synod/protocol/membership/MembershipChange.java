@@ -131,7 +131,7 @@ public record MembershipChange(
                 proposers,
                 learners);
         if (next.equals(present.numbered(next.number()))) {
-            throw new RefusedException("that is how it is: nothing would change");
+            throw new RefusedException("the cluster is already as requested: nothing would change");
         }
         return next;
     }
@@ -182,7 +182,7 @@ public record MembershipChange(
         try {
             return new Quorums(acceptors, first, second);
         } catch (IllegalArgumentException e) {
-            throw new RefusedException(e.getMessage() + ": say how large they are to be");
+            throw new RefusedException(e.getMessage() + ": give the sizes of the quorums");
         }
     }
 }

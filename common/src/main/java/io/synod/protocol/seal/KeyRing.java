@@ -25,11 +25,11 @@ public record KeyRing(List<SealKey> keys) {
         SealKey first = keys.getFirst();
         SealKey last = keys.getLast();
         if (keys.size() > 1 && first.id() == last.id()) {
-            throw new IllegalArgumentException("two keys have the id " + first.id() + "; each has one of its own");
+            throw new IllegalArgumentException("two keys have the id " + first.id() + "; each key needs its own id");
         }
         if (first.scope() != last.scope()) {
-            throw new IllegalArgumentException("the keys are one for a " + first.scope().label() + " and one for a "
-                    + last.scope().label() + "; all have the same scope");
+            throw new IllegalArgumentException("one key is for a " + first.scope().label() + " and the other for a "
+                    + last.scope().label() + "; both must have the same scope");
         }
     }
 

@@ -125,7 +125,7 @@ class PositionControllerTests {
         HttpResponse<String> silent = position("?wait=50").join();
         assertThat(silent.statusCode()).isEqualTo(503);
         assertThat(silent.body()).contains("problem:no-quorum",
-                "within 50 ms 0 acceptors told this learner what they accepted, and 2 must");
+                "within 50 ms only 0 of the 2 required acceptors told this learner what they accepted");
         answer(ask() - 1, 7);
         assertThat(position("?wait=50").join().body()).contains("problem:not-delivered",
                 "within 50 ms this learner has delivered up to instance 1, and must have delivered instance 7");

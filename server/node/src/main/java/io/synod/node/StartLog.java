@@ -41,7 +41,8 @@ final class StartLog {
             log.warn("UDP {}: {}", endpoint.localAddress(), DatagramAccess.WARNING);
         }
         for (PeerDirectory.Peer missing : transport.peers().missing()) {
-            log.info("{} ({}) is looked for: {}", missing.node(), missing.configured(), missing.problem());
+            log.info("This node is still looking for {} ({}): {}", missing.node(), missing.configured(),
+                missing.problem());
         }
     }
 

@@ -79,7 +79,8 @@ public final class PaxosEnvironment implements EnvironmentPostProcessor, Ordered
                 && !HttpAccess.isLoopback(address)) {
             throw new ConfigurationException(property, address,
                     "without tokens it must be the loopback, such as 127.0.0.1; with paxos.security.tokens or"
-                            + " paxos.security.tokens-file any is, and paxos.security.allow-open-http=true allows any"
+                            + " paxos.security.tokens-file any address is allowed, and"
+                            + " paxos.security.allow-open-http=true allows any address"
                             + " without tokens, in a network that you trust");
         }
     }

@@ -100,7 +100,7 @@ public final class NodeHealth {
             }
             NodeViews.Views current = views.current();
             if (current == null) {
-                return health.unknown().withDetail("reason", "the loop has not shown it yet").build();
+                return health.unknown().withDetail("reason", "the loop has not reported this state yet").build();
             }
             String failure = current.storageFailure();
             if (failure != null) {

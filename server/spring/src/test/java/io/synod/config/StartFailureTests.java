@@ -112,7 +112,8 @@ class StartFailureTests {
         assertThat(lines(output)).hasSize(3).allMatch(line -> line.startsWith("Cannot start: server.address is '")
                 && line.endsWith(
                         "without tokens it must be the loopback, such as 127.0.0.1; with paxos.security.tokens"
-                                + " or paxos.security.tokens-file any is, and paxos.security.allow-open-http=true allows any"
+                                + " or paxos.security.tokens-file any address is allowed, and"
+                                + " paxos.security.allow-open-http=true allows any address"
                                 + " without tokens, in a network that you trust"));
         StandardEnvironment agreed = new StandardEnvironment();
         agreed.getPropertySources().addFirst(new org.springframework.core.env.MapPropertySource("test",

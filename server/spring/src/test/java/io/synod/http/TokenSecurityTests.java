@@ -197,7 +197,7 @@ class TokenSecurityTests {
             nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
             assertThat(registry.find(OPERATOR)).isNotNull();
             assertThat(String.join("\n", logged.lines())).contains("Tokens were read again: [ops]",
-                    "The tokens of before stay in force: paxos.security.tokens-file (line 1) is 'ops:...'",
+                    "The previous tokens stay in force: paxos.security.tokens-file (line 1) is 'ops:...'",
                     "it holds no token", "it cannot be read");
         }
     }

@@ -89,7 +89,7 @@ public final class StoreOpening {
             Thread.currentThread().interrupt();
             throw new StoreUnusableException(
                     "the process was told to end while it waited for room on the disk of " + path
-                            + ", where the store is as it was",
+                            + "; the store is unchanged",
                     e);
         } finally {
             remove(ending);
@@ -113,8 +113,8 @@ public final class StoreOpening {
             if (System.nanoTime() - saidNanos >= SAY_NANOS) {
                 saidNanos = System.nanoTime();
                 log.warn(
-                        "The disk of {} is nearly full, {} bytes are left: the store is opened when there are {}, since it"
-                                + " could not be now: {}",
+                        "The disk of {} is nearly full: {} bytes are left. The store will be opened when {} bytes are"
+                                + " free, since opening it has failed: {}",
                         path, free, ROOM_BYTES, reason(failure));
             }
             space.pause();

@@ -104,7 +104,7 @@ class StoreOpeningTests {
 
         assertThatThrownBy(() -> StoreOpening.open(STORE, failing(1, new IOException("EIO")), disk))
                 .hasMessageContaining("told to end while it waited for room")
-                .hasMessageContaining("the store is as it was");
+                .hasMessageContaining("the store is unchanged");
 
         assertThat(Thread.interrupted()).isTrue();
     }

@@ -105,7 +105,7 @@ class MeetingOperationsTests {
             run.run(SECOND);
         }
         assertThat(run.ask(change(List.of(run.cluster.leader() + "=" + Host.NOWHERE), NONE), 1))
-                .contains("leads, so it runs where it is");
+                .contains("leads, so it still runs at its old address");
         assertThat(delivers(run)).isTrue();
         run.propose(change(List.of(follower + "=moved:1"), NONE), 1);
     }
@@ -135,7 +135,7 @@ class MeetingOperationsTests {
         run.propose(change(List.of("learner-1"), NONE), 1);
         run.run(6 * SECOND);
         run.cluster.crash(run.host("learner-1"), false, 2 * SECOND);
-        assertThat(run.ask(change(NONE, List.of("learner-0")), 1)).contains("0 of those that stay");
+        assertThat(run.ask(change(NONE, List.of("learner-0")), 1)).contains("0 of the learners that stay");
         run.run(2 * SECOND);
         run.propose(change(NONE, List.of("learner-0")), 1);
         assertThat(delivers(run)).isTrue();

@@ -184,7 +184,7 @@ class BackupIT {
             Synod.Result asked = cluster.synod().run("recover", "--lost", "0,2", "--lost-learners", "1");
             assertThat(asked.exit()).isEqualTo(REFUSED);
             assertThat(asked.out()).contains("kept: all up to instance", "acceptor-1 has accepted up to");
-            assertThat(asked.err()).contains("--give-up --yes does it");
+            assertThat(asked.err()).contains("--give-up --yes begins the new log");
             Synod.Result ahead = cluster.synod().run("recover", "--lost", "0,2", "--lost-learners", "1", "--yes");
             assertThat(ahead.exit()).as(ahead.err()).isEqualTo(REFUSED);
             assertThat(ahead.err()).contains("may have been acknowledged");

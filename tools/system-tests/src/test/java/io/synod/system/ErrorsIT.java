@@ -414,7 +414,7 @@ class ErrorsIT {
                     "may be decided");
             expect("POST /api/appends 504", append.join(), "may be decided");
             expect("GET /api/position 503", get(cluster, LEARNER, "/api/position?wait=100"),
-                    "1 acceptors told this learner what they accepted, and 2 must");
+                    "only 1 of the 2 required acceptors told this learner what they accepted");
             expect("POST /actuator/trim 503", trim(cluster, LEARNER, "1"), "too few acceptors answered");
             Await.until("health says that there is no quorum", SOON,
                     () -> get(cluster, LEARNER, "/actuator/health").statusCode() == 503);

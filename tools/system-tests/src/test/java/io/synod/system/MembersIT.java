@@ -93,7 +93,7 @@ class MembersIT {
             refused(cluster, "members add acceptor 1", "nothing would change");
             refused(cluster, "members remove learner 0", "must stay");
             refused(cluster, "members remove acceptor 7", "acceptor-7 is no member");
-            refused(cluster, "members move acceptor 1 127.0.0.1:9", "acceptor-1 runs where it is");
+            refused(cluster, "members move acceptor 1 127.0.0.1:9", "acceptor-1 still runs at its old address");
             refused(cluster, "members add proposer 1 127.0.0.1:9", "proposer-1 is not heard at 127.0.0.1:9");
             assertThat(cluster.synod().run("status").requireOk().out()).contains("4 of 4 acceptors vote");
 

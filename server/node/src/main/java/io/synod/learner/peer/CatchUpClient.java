@@ -202,7 +202,7 @@ public final class CatchUpClient {
                     tellRefused(peer, e);
                 } catch (PeerSource.NotThereException e) {
                     lacking.add(peer);
-                    log.debug("{} has not the log: {}", peer.peer(), e.toString());
+                    log.debug("{} does not have the log: {}", peer.peer(), e.toString());
                 } catch (IOException e) {
                     log.debug("{} gives no log: {}", peer.peer(), e.toString());
                 }

@@ -173,7 +173,7 @@ public final class CheckpointStore {
         try {
             return new String(HexFormat.of().parseHex(text, INSTANCE_DIGITS + 1, end), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + " is not called as a checkpoint is", e);
+            throw new IOException(file + " does not have the name of a checkpoint file", e);
         }
     }
 
@@ -226,7 +226,8 @@ public final class CheckpointStore {
     public void requireKept(String name, long instance) throws CheckpointRefusedException {
         if (of(name).filter(other -> other.instance() > instance).count() >= kept) {
             throw new CheckpointRefusedException(Reason.OUTDATED, "a checkpoint at instance " + instance
-                    + " would be the first to go: the newest " + kept + " are kept, and so many newer ones are there");
+                    + " would be deleted at once: only the newest " + kept
+                    + " checkpoints are kept, and that many newer ones exist");
         }
     }
 

@@ -373,8 +373,8 @@ public final class DurableLearnerStore implements LearnerStore {
             if (!noteFailureTold) {
                 noteFailureTold = true;
                 log.error(
-                        "What is wrong with the store in {} could not be noted there ({}), which is tried again: see to it"
-                                + " that this learner is not started on it meanwhile",
+                        "The fault of the store in {} could not be recorded there ({}), and the learner tries again:"
+                                + " make sure that this learner is not started on that store meanwhile",
                         path, e.toString());
             }
         }
@@ -387,8 +387,8 @@ public final class DurableLearnerStore implements LearnerStore {
             try {
                 Objects.requireNonNull(directory).markFailed(cause);
             } catch (IOException e) {
-                log.error("That could not be noted in {} either ({}): see to it that this learner is not started on it"
-                        + " again", path, e.toString());
+                log.error("The store's failure could not be recorded in {} either ({}): make sure that this learner is"
+                        + " not started on that store again", path, e.toString());
             }
         }
         tell();

@@ -83,7 +83,7 @@ public final class TokenRegistry {
             String why = String.valueOf(e.getMessage());
             if (!why.equals(told)) {
                 told = why;
-                log.error("The tokens of before stay in force: {}", why);
+                log.error("The previous tokens stay in force: {}", why);
             }
         }
     }

@@ -145,7 +145,7 @@ public final class CheckpointCalls {
             return new PositionStates(log, store, target).at(instance);
         } catch (PositionGoneException e) {
             throw ProblemException.gone(
-                    "what the log amounts to at instance " + instance + " cannot be built any more: " + e.getMessage());
+                    "the state of the log at instance " + instance + " cannot be built any more: " + e.getMessage());
         }
     }
 

@@ -142,7 +142,8 @@ final class LearnerOutputs implements OutputSink {
                             forgotten.count(),
                             forgotten.keysMax());
             case LearnerNotice.ReproposeAsked asked ->
-                    log.info("No quorum shows instances {} to {}; proposers are asked", asked.first(), asked.last());
+                    log.info("No quorum of acceptors shows instances {} to {}; proposers are asked to repropose them",
+                        asked.first(), asked.last());
         }
     }
 

@@ -84,8 +84,9 @@ public final class ReadPoints {
                                 + " instance " + wait.delivered() + ", and must have delivered instance "
                                 + wait.instance()
                                 + (paused == null ? "" : "; " + paused))
-                : ProblemException.unavailable(ProblemType.NO_QUORUM, "within " + waitMillis + " ms " + wait.answers()
-                        + " acceptors told this learner what they accepted, and " + wait.answersNeeded() + " must");
+                : ProblemException.unavailable(ProblemType.NO_QUORUM, "within " + waitMillis + " ms only "
+                        + wait.answers() + " of the " + wait.answersNeeded()
+                        + " required acceptors told this learner what they accepted");
     }
 
     /** Returns null if no read point came in time. */

@@ -134,8 +134,8 @@ public final class Trims {
         return outcome.notExcluded().stream()
                 .map(refused -> ". Learner " + refused.learner() + " is not excluded: acceptors "
                         + refused.acceptors().stream().map(String::valueOf).collect(Collectors.joining(", "))
-                        + " had a report of it, or were started themselves, within the last " + excludeAfter.toSeconds()
-                        + " s (paxos.learner.exclude-after)")
+                        + " heard from that learner, or were themselves started, within the last "
+                        + excludeAfter.toSeconds() + " s (paxos.learner.exclude-after)")
                 .collect(Collectors.joining());
     }
 

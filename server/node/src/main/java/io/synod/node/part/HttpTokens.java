@@ -138,8 +138,8 @@ public final class HttpTokens {
         for (HttpToken other : tokens) {
             if (other.name().equals(token.name()) || Arrays.equals(other.hash(), token.hash())) {
                 throw new ConfigurationException(property, token.name() + ":...", other.name().equals(token.name())
-                        ? "another entry has that name; each must be there once"
-                        : "it is the token of " + other.name() + " too; each must be there once");
+                        ? "another entry has that name; a name may appear only once"
+                        : "it is the token of " + other.name() + " too; a token may appear only once");
             }
         }
         if (tokens.size() == ENTRIES_MAX) {

@@ -278,7 +278,7 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
         if (!address.isLoopbackAddress() && !allowOthers) {
             throw BIND_ADDRESS.refuse(configured,
                     "without a cluster key (paxos.security.key-file) it must be the loopback, such as 127.0.0.1;"
-                            + " paxos.security.allow-plaintext=true allows any, in a network that you trust");
+                            + " paxos.security.allow-plaintext=true allows any address, in a network that you trust");
         }
         PeerAddress own = role == NodeType.CLIENT ? null : cluster.addresses().get(NodeId.of(role, id));
         if (own != null && address.isLoopbackAddress() && isReachedFromElsewhere(own)) {

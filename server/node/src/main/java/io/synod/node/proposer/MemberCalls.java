@@ -128,7 +128,7 @@ public final class MemberCalls {
                 loop.call((nowNanos, effects) -> proposer.notMoved(change.put(), nowNanos), ANSWER_NANOS_MAX);
         if (!notMoved.isEmpty()) {
             return new Attempt(0, new RefusedException(notMoved.getFirst()
-                    + " runs where it is: stop it there, and start it at the new address first"));
+                    + " still runs at its old address: stop it there, and start it at the new address first"));
         }
         while (true) {
             boolean isLast = System.nanoTime() - endNanos > 0;

@@ -36,7 +36,7 @@ public final class ReadProblems {
     public static void requireSameLog(DeliveredLog log, @Nullable String logId, LogPosition position) {
         if (log.isOther(logId, position)) {
             throw ProblemException.conflict(ProblemType.OTHER_LOG,
-                    "this learner delivers log " + log.logId() + ", the position is one of log " + logId);
+                    "this learner delivers log " + log.logId() + ", but the position belongs to log " + logId);
         }
     }
 }

@@ -121,7 +121,7 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
             close(SubscriptionEnd.Kind.SERVICE_STOPS.code(), "");
             return SubscriptionEnd.Kind.SERVICE_STOPS.end();
         } catch (RuntimeException e) {
-            LOG.error("Subscriber {} ends by a defect", socket.id(), e);
+            LOG.error("Subscriber {} ends because of an internal error", socket.id(), e);
             SubscriptionEnd end = SubscriptionEnd.Kind.FAILED.end();
             close(end.kind().code(), end.reason());
             return end;

@@ -156,7 +156,7 @@ public final class NodeViews {
     @SuppressWarnings("unchecked")
     private static <V> Condition quorum(RoleProbe<V> probe, @Nullable Object view) {
         if (view == null) {
-            return Condition.notOk("the loop has not shown the role yet");
+            return Condition.notOk("the loop has not reported the role's state yet");
         }
         // The map holds, for each role, the view that the role's own probe returned, or a text.
         return view instanceof String text ? Condition.notOk(text) : probe.quorum((V) view);
