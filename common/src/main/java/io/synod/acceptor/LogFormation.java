@@ -412,7 +412,7 @@ final class LogFormation {
         }
         if (outForLearners) {
             return "it has lost nothing, and a rejoin would discard what it holds (" + reason
-                + "); then start it again";
+                    + "); then start it again";
         }
         return switch (remedy()) {
             case NEW_CLUSTER ->
@@ -516,7 +516,7 @@ final class LogFormation {
                                 ? ": they form logs at different protocol levels; give all the same version and"
                                         + " paxos.cluster.forming-level"
                                 : ": an acceptor was restarted or wiped before the log was formed, or all acceptors"
-                                    + " were restarted or wiped afterwards"));
+                                        + " were restarted or wiped afterwards"));
                 return;
             }
         }

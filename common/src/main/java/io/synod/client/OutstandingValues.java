@@ -364,7 +364,7 @@ final class OutstandingValues {
         }
     }
 
-    /** Refuses the waiting values up to the last append among them, because its positions may be of the log that has just ended (rule T11). */
+    /** Refuses the waiting values up to the last append among them, because its positions may be of the log that has just ended, and the new log may have no streams (rules T11, T12). Outcomes keep their order, so the values before it are refused too. */
     void refuseWaitingAppends(Effects effects) {
         long endSerial = 0;
         for (Submission submission : waiting) {

@@ -15,7 +15,7 @@ public enum RefusalReason {
     TOO_LARGE,
     /** The proposers did not understand the value's entry. */
     MALFORMED,
-    /** The value was not sent before its deadline, because no session was open or the window was full. */
+    /** The value was not sent before its deadline, because no session was open or the window was full. Or it waited with an append while the log changed (rule T11). */
     NOT_SENT,
     /** Its session ended in the log first: the value may be in the log, but no learner delivers it. */
     SESSION_ENDED,

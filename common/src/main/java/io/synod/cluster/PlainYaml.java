@@ -101,7 +101,7 @@ final class PlainYaml {
         Line after = next();
         if (after != null && after.indent > indent) {
             throw refused(after.number,
-                "it is indented more than the line before, whose value cannot continue here; " + PLAIN);
+                    "it is indented more than the line before, whose value cannot continue here; " + PLAIN);
         }
     }
 

@@ -41,7 +41,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
     private static final int CONSUMER_PERCENT_MAX = 50;
 
     private static final String HALTED =
-            "has halted (after an interrupted recover or restore, run that command again or restart the service)";
+            "has halted (after an interrupted recover or restore, run that command again)";
     private static final String ACCEPTOR = "/roles/acceptor/";
     private static final String PROPOSER = "/roles/proposer/";
     private static final List<String> LEARNER_RUNS = List.of("STARTING", "CURRENT", "BEHIND");
@@ -69,7 +69,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         }
         addUnlessEmpty(complaints, "failed: ", loopFailure());
         addUnlessEmpty(complaints, "has other keys than its file: ", view.text("/transport/keys/problem"));
-        if (!votes() && !status().isEmpty()) {
+        if (!votes() && !status().isEmpty() && hasPresentViews()) {
             complaints.add(whyNoVotes());
         } else if (!view.text(ACCEPTOR + "removed").isEmpty()) {
             complaints.add(view.text(ACCEPTOR + "reason"));
@@ -92,7 +92,11 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         }
     }
 
-    /** A service whose loop has ended still shows the last views of its roles, which say nothing of the present. */
+    /** A service whose loop has stopped or failed still shows the last views of its roles, which say nothing of the present. */
+    private boolean hasPresentViews() {
+        return !isHalted() && loopFailure().isEmpty();
+    }
+
     private boolean isHalted() {
         return view.text("/loop/state").equals("stopped");
     }
@@ -109,7 +113,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
 
     /** Returns whether the proposer leads, perhaps without taking new values yet. */
     boolean isLeader() {
-        return view.text(PROPOSER + "state").equals("LEADER") && !isHalted();
+        return view.text(PROPOSER + "state").equals("LEADER") && hasPresentViews();
     }
 
     /** Returns the round of the proposer's ballot. A later election has a higher round. */
@@ -147,13 +151,13 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
 
     /** Returns whether the acceptor votes. */
     public boolean votes() {
-        return status().equals("VOTING") && !isHalted();
+        return status().equals("VOTING") && hasPresentViews();
     }
 
     /** Returns why the acceptor does not vote, as the rest of a sentence that begins with its name. */
     public String whyNoVotes() {
-        if (isHalted()) {
-            return HALTED;
+        if (!hasPresentViews()) {
+            return isHalted() ? HALTED : "failed: " + loopFailure();
         }
         if (status().isEmpty()) {
             return absence == null ? "" : absence;

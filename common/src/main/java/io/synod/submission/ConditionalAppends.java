@@ -149,9 +149,7 @@ public final class ConditionalAppends {
         Bytes named = key != null ? key : Bytes
                 .wrap(ByteBuffer.allocate(1 + Long.BYTES).put(NO_KEY).putLong(numbers.incrementAndGet()).array());
         submitter.submit(append.toBytes(), named, result -> {
-            // Before its deadline an append comes back unsent only if the log has changed while it waited.
-            boolean isOfFormerLog = isRefused(result, RefusalReason.NOT_SENT) && System.nanoTime() - endNanos < 0;
-            if (isOfFormerLog || isRefused(result, RefusalReason.CONFLICT)) {
+            if (isConflict(result)) {
                 explainSoon(append, key, log, endNanos, outcome);
             } else {
                 if (result instanceof ValueOutcome.Decided) {
@@ -162,8 +160,8 @@ public final class ConditionalAppends {
         });
     }
 
-    private static boolean isRefused(ValueOutcome result, RefusalReason reason) {
-        return result instanceof ValueOutcome.Refused refused && refused.reason() == reason;
+    private static boolean isConflict(ValueOutcome result) {
+        return result instanceof ValueOutcome.Refused refused && refused.reason() == RefusalReason.CONFLICT;
     }
 
     /**
@@ -201,7 +199,7 @@ public final class ConditionalAppends {
                 // The conflict may come from another copy of this append, with the same key, that succeeded after this
                 // one was refused. Submitting once more reveals that (rules T4, T7).
                 submitter.submit(append.toBytes(), key, result -> outcome
-                        .accept(isRefused(result, RefusalReason.CONFLICT) ? conflicting
+                        .accept(isConflict(result) ? conflicting
                                 : new AppendOutcome.Submitted(result)));
             }
         } catch (StreamCalls.ImpossibleException e) {

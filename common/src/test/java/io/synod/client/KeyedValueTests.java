@@ -121,7 +121,7 @@ class KeyedValueTests {
 
     @Test
     void t11AnAppendThatWaitsWhileTheLogChangesIsNotSentToTheNewLog() {
-        
+
         cluster.beginOtherLog();
         // An append waits while the client has no session.
         while (cluster.outputs.stream().noneMatch(ClientOutput.SessionLost.class::isInstance)) {

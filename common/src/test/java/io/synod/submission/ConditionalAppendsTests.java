@@ -212,7 +212,8 @@ class ConditionalAppendsTests {
     }
 
     @Test
-    void t11AnAppendThatComesBackUnsentIsHeldAgainstTheNewLog() throws InterruptedException {
-        assertThat(submit(null, new ValueOutcome.Refused(RefusalReason.NOT_SENT), DECIDED)).isEqualTo(HELD);
+    void t11AnAppendThatWasNotSentIsNotTriedAgainInWhatMayBeAnotherLog() throws InterruptedException {
+        ValueOutcome unsent = new ValueOutcome.Refused(RefusalReason.NOT_SENT);
+        assertThat(submit(null, unsent)).isEqualTo(new AppendOutcome.Submitted(unsent));
     }
 }

@@ -55,7 +55,7 @@ final class Replacing {
                 if (!name.matches(type.label() + "-\\d{1,2}")) {
                     throw new CommandFailure(ExitStatus.REFUSED,
                             "nothing was changed: the service at " + address + " is '" + name
-                                + "', which is no " + type);
+                                    + "', which is no " + type);
                 }
                 return NodeId.parse(name);
             }
@@ -127,7 +127,8 @@ final class Replacing {
                     && !present.view().at("/roles/acceptor/status").asString("").equals("VOTING");
             if (present.node().equals(member) && present.udp().equals(address) && present.hasView() && !hasLostData) {
                 throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: the service at " + address + " is "
-                        + member + " itself; name the host that is to take its place");
+                        + member
+                        + " itself. If an earlier run has moved it there, nothing is left to do; otherwise name the host that is to take its place");
             }
         }
     }

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The table itself; it tells this process of every change. */
+/** This process's copy of the replicated {@link MetadataTable}. Each change is emitted as an event. */
 final class MetadataInMemory implements MetadataTable {
 
     /**

@@ -42,7 +42,7 @@ final class StartLog {
         }
         for (PeerDirectory.Peer missing : transport.peers().missing()) {
             log.info("This node is still looking for {} ({}): {}", missing.node(), missing.configured(),
-                missing.problem());
+                    missing.problem());
         }
     }
 

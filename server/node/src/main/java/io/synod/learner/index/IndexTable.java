@@ -1,24 +1,23 @@
 package io.synod.learner.index;
 
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.TreeSet;
-
-import org.rocksdb.IndexType;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.StreamFilter;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.Cache;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
@@ -106,7 +105,7 @@ final class IndexTable implements AutoCloseable {
                 .setTargetFileSizeBase(MEMTABLE_BYTES / 2)
                 .setTableFormatConfig(
                         new BlockBasedTableConfig().setBlockCache(cache).setCacheIndexAndFilterBlocks(true)
- .setIndexType(IndexType.kTwoLevelIndexSearch).setPinTopLevelIndexAndFilter(true));
+                                .setIndexType(IndexType.kTwoLevelIndexSearch).setPinTopLevelIndexAndFilter(true));
         try {
             db = RocksDB.open(options, directory.toString());
         } catch (RocksDBException e) {
@@ -219,7 +218,8 @@ final class IndexTable implements AutoCloseable {
     }
 
     /** Adds the next instances of a pattern before an end, and returns the instance before which none is missing. */
-    private long gather(RocksIterator iterator, StreamFilter.Pattern pattern, long from, long end, Set<Long> instances) throws RocksDBException {
+    private long gather(RocksIterator iterator, StreamFilter.Pattern pattern, long from, long end, Set<Long> instances)
+            throws RocksDBException {
         // A step to the next entry of a name costs far less than a seek. The entries of a prefix are not in the order of instances.
         int left = pattern.isPrefix() ? 1 : CANDIDATES_MAX;
         for (long segment : segments.tailSet(Objects.requireNonNullElse(segments.floor(from), from))) {

@@ -280,7 +280,8 @@ public final class StreamIndex implements AutoCloseable {
             LogId present = log.logId();
             if (!candidates.covers(instance) || !present.equals(candidatesOf)) {
                 candidatesOf = present;
-                candidates = ask(instance, IndexTable.Candidates.NONE, (opened, indexed) -> opened.candidates(filter, instance, indexed.end().instance()));
+                candidates = ask(instance, IndexTable.Candidates.NONE,
+                        (opened, indexed) -> opened.candidates(filter, instance, indexed.end().instance()));
             }
             // Retention may have dropped segments meanwhile, which the reader must be told.
             return candidates.covers(instance) && instance >= log.first() ? candidates.firstFrom(instance) : instance;

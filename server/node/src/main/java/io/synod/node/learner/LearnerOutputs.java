@@ -143,7 +143,7 @@ final class LearnerOutputs implements OutputSink {
                             forgotten.keysMax());
             case LearnerNotice.ReproposeAsked asked ->
                     log.info("No quorum of acceptors shows instances {} to {}; proposers are asked to repropose them",
-                        asked.first(), asked.last());
+                            asked.first(), asked.last());
         }
     }
 

@@ -1,21 +1,20 @@
 package io.synod.learner.index;
 
-import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksDB;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeAll;
-import io.synod.protocol.Bytes;
-import java.util.List;
-import io.synod.protocol.LogId;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.Random;
-import org.rocksdb.RocksDB;
-import org.rocksdb.RocksDBException;
-import io.synod.protocol.stream.StreamFilter;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.StreamFilter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 class IndexTableTests {
 
@@ -33,7 +32,8 @@ class IndexTableTests {
     /** One name has more entries than one lookup gathers, one is the prefix of another, and the damaged instances must stop every reader. */
     @ParameterizedTest
     @ValueSource(strings = {"a", "ab", "rare", "none", "a*", "rare,ab"})
-    void aReaderMeetsExactlyTheInstancesOfItsStreamsAndTheDamagedOnesAlsoAfterARestart(String names) throws RocksDBException {
+    void aReaderMeetsExactlyTheInstancesOfItsStreamsAndTheDamagedOnesAlsoAfterARestart(String names)
+            throws RocksDBException {
         Random random = new Random(1);
         List<Long> expected = new ArrayList<>();
         try (IndexTable table = new IndexTable(directory)) {
@@ -70,7 +70,8 @@ class IndexTableTests {
         List<Long> met = new ArrayList<>();
         for (long from = 1; from < END;) {
             IndexTable.Candidates candidates = table.candidates(filter, from, END);
-            for (long found = candidates.firstFrom(from); found < candidates.end(); found = candidates.firstFrom(found + 1)) {
+            for (long found = candidates.firstFrom(from); found < candidates.end(); found =
+                    candidates.firstFrom(found + 1)) {
                 met.add(found);
             }
             from = candidates.end();

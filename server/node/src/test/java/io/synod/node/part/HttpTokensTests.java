@@ -64,10 +64,10 @@ class HttpTokensTests {
         assertThatThrownBy(() -> read(List.of("a:reader:" + HEX, "a:reader:" + OTHER), null))
                 .hasMessage(
                         "paxos.security.tokens[1] is 'a:...'; another entry has that name;"
-                            + " a name may appear only once");
+                                + " a name may appear only once");
         assertThatThrownBy(() -> read(List.of("a:reader:" + HEX), "b:reader:" + HEX)).hasMessage(
                 "paxos.security.tokens-file (line 1) is 'b:...'; it is the token of a too;"
-                    + " a token may appear only once");
+                        + " a token may appear only once");
     }
 
     @Test
