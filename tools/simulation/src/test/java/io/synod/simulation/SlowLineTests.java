@@ -21,7 +21,10 @@ class SlowLineTests {
     private static final long SECOND = 1_000 * MILLIS;
     private static final long LINE_BYTES_PER_SECOND = 12_500_000;
 
-    /** What a run did under load; values that are under way at its end count as sent and not as delivered. */
+    /**
+     * What a run did. The share of the line counts only what was delivered under load. The bytes that were sent are counted
+     * once the last value has arrived too, because the values under way would otherwise be a third of a slow run's figure.
+     */
     private record Outcome(double lineShare, double repeatedShare, double sentPerValueByte, long elections) {}
 
     private static Outcome run(int oneWayMicros, double loss, int outstanding, int valueBytes, int seconds) {
@@ -35,10 +38,13 @@ class SlowLineTests {
             run.cluster.fillUp(outstanding, valueBytes);
             run.run(MILLIS);
         }
+        long deliveredUnderLoad = run.cluster.delivered();
+        run.run(2 * SECOND * seconds);
         double delivered = (double) run.cluster.delivered() * valueBytes;
         double first = sum(run, NodeCounters::linkBytes);
         double repeated = sum(run, NodeCounters::linkBytesRepeated);
-        Outcome outcome = new Outcome(delivered / seconds / LINE_BYTES_PER_SECOND, repeated / (first + repeated),
+        Outcome outcome = new Outcome((double) deliveredUnderLoad * valueBytes / seconds / LINE_BYTES_PER_SECOND,
+                repeated / (first + repeated),
                 first / delivered, highestRound(run) - ballot);
         System.err
                 .println("SlowLineTests: " + oneWayMicros + " µs, loss " + loss + ", " + outstanding + "x" + valueBytes
@@ -57,8 +63,8 @@ class SlowLineTests {
 
     /** A value travels five times: to the leader, to three acceptors, and to the learner. */
     @ParameterizedTest(name = "{0} µs one way, loss {1}, {2} values of {3} bytes")
-    @CsvSource({"1000, 0.01, 100, 8192, 2, 0.7, 5.3", "1000, 0.01, 2, 1048576, 4, 0.4, 5.4",
-            "1000, 0.01, 1, 16777216, 7, 0.35, 7.6", "40000, 0.01, 2, 1048576, 6, 0.07, 7"})
+    @CsvSource({"1000, 0.01, 100, 8192, 2, 0.7, 5.3", "1000, 0.01, 2, 1048576, 4, 0.4, 5.3",
+            "1000, 0.01, 1, 16777216, 7, 0.35, 5.3", "40000, 0.01, 2, 1048576, 6, 0.07, 6.5"})
     void valuesOfAnySizeGetThroughLoss(int oneWayMicros, double loss, int outstanding, int valueBytes, int seconds,
             double lineShareMin, double sentMax) {
         Outcome outcome = run(oneWayMicros, loss, outstanding, valueBytes, seconds);
@@ -70,7 +76,7 @@ class SlowLineTests {
     }
 
     @ParameterizedTest(name = "{0} µs one way, {1} values of {2} bytes")
-    @CsvSource({"100, 100, 8192, 2, 0.85, 5.3", "40000, 100, 8192, 5, 0.35, 5.3", "40000, 2, 1048576, 6, 0.18, 5.5",
+    @CsvSource({"100, 100, 8192, 2, 0.85, 5.3", "40000, 100, 8192, 5, 0.35, 5.3", "40000, 2, 1048576, 6, 0.18, 5.3",
             "40000, 1, 1024, 2, 0.0006, 5.8"})
     void withoutLossHardlyAnythingIsSentTwice(int oneWayMicros, int outstanding, int valueBytes, int seconds,
             double lineShareMin, double sentMax) {
