@@ -15,15 +15,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the batches that were accepted above the trim point, and knows whether there is room for more. All batches are
- * in memory, unless a store has them too: then only the newest ones are ({@link BatchMemory}).
+ * Holds the batches that were accepted above the trim point, and knows whether there is room for more. Without a store,
+ * all batches stay in memory. With a store, only the newest batches stay in memory ({@link BatchMemory}).
  */
 final class AcceptedBatches {
 
     private static final double NEARLY_FULL = 0.75;
     /**
-     * How many instances a change of members may use beyond {@link #instancesMax}: enough for the new members to take
-     * over, and as many again for the next change.
+     * How many instances a change of members may use beyond {@link #instancesMax}. A change takes effect
+     * {@link Memberships#ALPHA} instances after it is decided, so this leaves room for two changes.
      */
     private static final int CHANGE_INSTANCES = 2 * Memberships.ALPHA;
 
@@ -39,7 +39,7 @@ final class AcceptedBatches {
     private boolean diskNearlyFull;
     private boolean diskLow;
 
-    /** Begins with what the store remembers. */
+    /** Begins with the batches and the trim point that were recovered from the store. */
     AcceptedBatches(AcceptorSettings settings, AcceptorRecovery recovered) {
         this(settings.storedInstancesMax(), settings.storedBytesMax(), recovered.trimPoint(), recovered.stored(),
                 settings.cachedBytesMax());
@@ -51,7 +51,7 @@ final class AcceptedBatches {
     /**
      * @param instancesMax how far above the trim point an instance may be
      * @param bytesMax how many bytes may be stored before instances above the highest one are refused
-     * @param trimPoint the trim point to begin with
+     * @param trimPoint the initial trim point
      * @param store reads back the batches that are not in memory; null if all batches stay in memory
      * @param cachedBytesMax how many bytes of batches stay in memory if there is a store
      */
@@ -91,7 +91,9 @@ final class AcceptedBatches {
         return pages.stored();
     }
 
-    /** How many bytes the stored instances take, {@link AcceptedPages#INSTANCE_OVERHEAD_BYTES} for each included. */
+    /**
+     * How many bytes the stored instances take, including {@link AcceptedPages#INSTANCE_OVERHEAD_BYTES} per instance.
+     */
     long bytes() {
         return pages.bytes();
     }
@@ -107,17 +109,18 @@ final class AcceptedBatches {
     }
 
     /**
-     * Whether {@link #get} may be called for an instance now. If not, this round has read as much from the store as it
-     * may, and the node that wants the instance must ask again.
+     * Returns whether {@link #get} may be called for an instance now. The result is false if the batch must be read
+     * from the store, and the read budget of this round of the event loop is used up. The node that wants the instance
+     * must then ask again.
      */
     boolean isAtHand(long instance) {
         return memory == null || !has(instance) || pages.inMemory(instance) != null || memory.mayRead(instance);
     }
 
     /**
-     * Returns what was accepted in an instance, with its batch; null if nothing was, or it is trimmed.
+     * Returns the vote and the batch of an instance; null if nothing was accepted in it, or if it is trimmed.
      *
-     * @throws UnreadableBatchException if the store cannot give it back
+     * @throws UnreadableBatchException if the batch cannot be read from the store
      */
     @Nullable
     Accepted get(long instance) {
@@ -145,8 +148,8 @@ final class AcceptedBatches {
     }
 
     /**
-     * Returns whether there is room for an empty batch or for a batch with a new membership. These get extra room,
-     * because otherwise the node that would free a full cluster could not be added to it (rule M25).
+     * Returns whether there is room for an empty batch or for a batch with a new membership. Such batches get extra
+     * room. Otherwise a cluster whose acceptors are full could not add the node that would let them trim (rule M25).
      */
     boolean hasRoomForChange(long instance) {
         return instance - base() <= instancesMax + (long) CHANGE_INSTANCES;
@@ -157,7 +160,7 @@ final class AcceptedBatches {
         diskNearlyFull = nearlyFull;
     }
 
-    /** Takes note of whether the disk will soon have no room for new instances. */
+    /** Records whether the disk will soon have no room for new instances. */
     void diskLow(boolean low) {
         diskLow = low;
     }
@@ -224,7 +227,7 @@ final class AcceptedBatches {
         highest = Math.max(highest, instance);
     }
 
-    /** Drops everything at or below an instance, and lets go of its memory. */
+    /** Drops the batches up to and including instance {@code to}, and frees their memory. */
     void trim(long to) {
         Invariant.check(to >= trimPoint, "S9", "the trim point falls from %s to %s", trimPoint, to);
         pages.trim(to);
@@ -235,7 +238,7 @@ final class AcceptedBatches {
         highest = Math.max(highest, to);
     }
 
-    /** Ends a round, and renews the budget for reading batches back from the store. */
+    /** Ends a round of the event loop, and renews the budget for reading batches back from the store. */
     void onRound() {
         if (memory != null) {
             memory.onRound();
@@ -243,8 +246,8 @@ final class AcceptedBatches {
     }
 
     /**
-     * Answers a resend request. Sends the trim point if the range begins at or below it, and then what was accepted in
-     * the range, up to the given numbers of instances and bytes.
+     * Answers a resend request. Sends the trim point if the requested range begins at or below it. Then sends the votes
+     * or batches of the range, until {@code resentMax} instances or {@code resentBytesMax} bytes are reached.
      */
     void resend(NodeId to, ResendRequest request, int resentMax, int resentBytesMax, Effects effects) {
         if (request.first() <= trimPoint) {
@@ -262,7 +265,7 @@ final class AcceptedBatches {
             if (entry != null) {
                 Accepted answer = !request.values() ? vote(entry) : request.envelopes() ? envelopes(entry) : entry;
                 effects.send(to, answer);
-                // To send only a vote, the whole batch may have been read from the store. Then the batch counts.
+                // A batch that was read from the store counts in full, even if only the vote is sent.
                 bytesLeft -= isRead ? MessageSize.of(entry) : MessageSize.of(answer);
             }
         }
@@ -273,7 +276,10 @@ final class AcceptedBatches {
         return new Accepted(accepted.ballot(), accepted.instance(), accepted.checksum(), null);
     }
 
-    /** Returns an {@link Accepted} with envelopes instead of its batch, or unchanged if that would save nothing. */
+    /**
+     * Returns an {@link Accepted} whose batch is reduced to its envelopes, which are the entries without their values
+     * and keys. Returns the argument itself if that would save nothing.
+     */
     static Accepted envelopes(Accepted accepted) {
         Bytes envelopes = Envelopes.of(batchOf(accepted));
         return envelopes == null ? accepted

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AcceptedPages {
 
-    /** The bytes that an instance costs in addition to its batch, for the records around the batch and for its slot. */
+    /**
+     * The bytes that each instance costs in addition to its batch: the objects that wrap the batch, and its slot in a
+     * page.
+     */
     static final int INSTANCE_OVERHEAD_BYTES = 128;
 
     private static final int PAGE_BITS = 10;
@@ -42,7 +45,7 @@ public final class AcceptedPages {
         set(pageFor(instance), instance, batchBytes);
     }
 
-    /** Puts a batch that is in memory from now on; it replaces what was accepted in the instance before. */
+    /** Adds a batch and keeps it in memory. The batch replaces any batch that was accepted in the instance before. */
     void put(Accepted accepted) {
         long instance = accepted.instance();
         Page page = pageFor(instance);
@@ -76,13 +79,15 @@ public final class AcceptedPages {
         }
     }
 
-    /** Returns how long the batch of an instance is; -1 where nothing was accepted. */
+    /** Returns the length of an instance's batch in bytes; -1 if nothing was accepted in the instance. */
     int batchBytes(long instance) {
         Page page = page(instance);
         return page == null ? -1 : page.sizes[slot(instance)] - 1;
     }
 
-    /** Returns what was accepted in an instance; null if nothing was, or it is only in the store. */
+    /**
+     * Returns the vote and the batch of an instance; null if nothing was accepted, or the batch is only in the store.
+     */
     @Nullable
     Accepted inMemory(long instance) {
         Page page = page(instance);
@@ -135,8 +140,8 @@ public final class AcceptedPages {
     }
 
     /**
-     * Returns the lowest instance above which the batches take at most {@code bytesMax} bytes; 0 if all batches
-     * together take no more.
+     * Returns the lowest trim point that would leave at most {@code bytesMax} bytes stored; 0 if no trim is needed for
+     * that.
      */
     long pointAbove(long bytesMax) {
         long left = bytes;
@@ -163,12 +168,12 @@ public final class AcceptedPages {
         return highest;
     }
 
-    /** In how many instances something was accepted. */
+    /** The number of instances that have a stored batch. */
     public int stored() {
         return stored;
     }
 
-    /** How many bytes the stored instances take, {@link #INSTANCE_OVERHEAD_BYTES} for each instance included. */
+    /** How many bytes the stored instances take, including {@link #INSTANCE_OVERHEAD_BYTES} per instance. */
     long bytes() {
         return bytes;
     }

@@ -52,7 +52,10 @@ import org.jspecify.annotations.Nullable;
  */
 public class Acceptor implements Role {
 
-    /** The size of a reply over a link. A link paces the reply, so it may be larger than a receive buffer. */
+    /**
+     * How many bytes the answer to a resend request may have if it is sent over a link. A link paces what it sends, so
+     * the answer may be larger than the receiver's socket buffer.
+     */
     private static final int PACED_REPLY_BYTES = 1 << 20;
 
     private final AcceptorSettings settings;
@@ -61,8 +64,8 @@ public class Acceptor implements Role {
     private final Peers peers;
     private final AcceptedBatches accepted;
     /**
-     * The highest instance that was durably accepted, and so the highest for which a vote may have been sent. Read
-     * questions are answered with it, and never with a higher accepted instance (rule M11).
+     * The highest instance whose accept is durable. No vote has been sent for a higher instance. Answers to read
+     * questions name this instance, even if a higher instance is accepted but not yet durable (rule M11).
      */
     private long highestDurable;
     /** The value that {@link #highestDurable} takes when the commit in progress is durable. */
@@ -96,7 +99,7 @@ public class Acceptor implements Role {
 
     /**
      * @param recovered what the store remembers
-     * @param random spreads the beacons of the acceptors over the interval
+     * @param random picks the offset of the periodic beacons, so that the acceptors do not all send at the same moment
      */
     public Acceptor(AcceptorSettings settings, AcceptorRecovery recovered, RandomGenerator random) {
         this(settings, recovered, random, new AcceptorRules());
@@ -123,8 +126,8 @@ public class Acceptor implements Role {
     }
 
     /**
-     * Gives the acceptor a wall clock, from whose readings proposers derive the log's time. Call this before the start,
-     * or not at all.
+     * Gives the acceptor a wall clock. Proposers derive the log's time from the readings of the acceptors' clocks. The
+     * clock is optional, but must be set before {@link #onStart}.
      *
      * @param clock takes the present monotonic time and returns the milliseconds since 1970
      */
@@ -209,8 +212,8 @@ public class Acceptor implements Role {
         if (newMemberships.logId().isKnown() && newMemberships.logId().equals(formation.logId())) {
             if (stored == null || newMemberships.number() > stored.number()) {
                 stored = newMemberships;
-                // The memberships are written first. If a crash left a store that had joined the log without its
-                // memberships, the acceptor would believe that this store had formed the log.
+                // Insert the memberships ahead of the write that joins the log. If a crash kept only the write that
+                // joins the log, the restarted acceptor would believe that it had helped to form the log.
                 effects.writes().add(writes, new AcceptorWrite.MembershipsKnown(newMemberships));
             }
             takeOver(newMemberships, effects);
@@ -221,8 +224,8 @@ public class Acceptor implements Role {
     }
 
     /**
-     * Returns the first instance, of those that the newest two memberships decide, in which this acceptor's store
-     * votes; 1 if that is not known.
+     * Returns the first instance in which this acceptor's store votes; 1 if that is not known. Only the newest two
+     * memberships are considered.
      */
     private long firstInstance(Memberships known) {
         Membership previous = known.previous();
@@ -293,10 +296,11 @@ public class Acceptor implements Role {
             if (!ballot.equals(promised)) {
                 counters.promises++;
                 promise(ballot, effects);
-                // This happens only once for each ballot. Otherwise a candidate that hears no answers and keeps
-                // repeating its prepare would keep the other proposers from campaigning.
+                // A prepare counts as a sign of a leader only once for each ballot. Otherwise a candidate that hears no
+                // answers and keeps repeating its prepare would keep the other proposers from campaigning.
                 leader.promised(ballot, nowNanos);
-                // A proposer that has just started would otherwise lead before it has a time for its first values.
+                // Send the clock reading now. Otherwise a proposer that has just started would lead before it knows the
+                // log's time, and its first values would get no timestamp.
                 sendClockReading(nowNanos, effects);
             }
             pages.send(from.node(), promised, prepare.from(), watermark, effects);
@@ -338,12 +342,13 @@ public class Acceptor implements Role {
             return;
         }
         if (!accepted.isAtHand(instance)) {
-            // This round may read no more from the store. The proposer will repeat the accept.
+            // The read budget for the store is used up in this round. The proposer will repeat the accept.
             return;
         }
         Accepted old = accepted.get(instance);
         if (old != null && old.ballot().equals(ballot)) {
-            // Only the proposer gets a repeated answer. Learners were sent the first one, and repair their own losses.
+            // A repeated accept is answered only to the proposer. Learners were sent the vote the first time, and ask
+            // for it again if it was lost.
             if (AcceptedBatches.batchOf(old).equals(accept.value())) {
                 effects.send(proposer, AcceptedBatches.vote(old));
             } else {
@@ -449,7 +454,7 @@ public class Acceptor implements Role {
             return;
         }
         counters.repeats++;
-        // Envelopes can be written only at a level that has them.
+        // Envelopes (batches without their values) exist only at protocol levels that have links.
         ResendRequest served = hasLinks() ? request
                 : new ResendRequest(request.first(), request.last(), request.values());
         int bytesMax = Math.max(settings.replyBytesMax(), hasLinks() ? PACED_REPLY_BYTES : 0);
@@ -510,8 +515,8 @@ public class Acceptor implements Role {
     }
 
     /**
-     * Trims the instances that this log takes over from a former log. They are decided and learners hold them, so no
-     * proposer may propose in them.
+     * Trims the instances that this log takes over from a former log. Those instances are already decided and learners
+     * hold them, so no proposer may propose in them.
      */
     private void takeOver(@Nullable Memberships formed, Effects effects) {
         long trimmed = formed == null ? 0 : rules.trimmedAtStart(formed.takenOver(), firstInstance(formed));
@@ -548,7 +553,8 @@ public class Acceptor implements Role {
     // Commands and queries of the service
 
     /**
-     * Tells an acceptor that stays out to rejoin. An acceptor that is already rejoining continues.
+     * Tells an acceptor that does not vote, because it lost its store, to rejoin the cluster. The call changes nothing
+     * if the acceptor is already rejoining.
      *
      * @return the reason why the acceptor cannot rejoin; null if it rejoins
      */
@@ -561,16 +567,16 @@ public class Acceptor implements Role {
     /**
      * Records whether the service finds the disk nearly full.
      *
-     * @param nearlyFull whether new instances are refused, as overload, until this is called with false
+     * @param nearlyFull if true, the acceptor refuses new instances as overload until this method is called with false
      */
     public void diskNearlyFull(boolean nearlyFull) {
         accepted.diskNearlyFull(nearlyFull);
     }
 
     /**
-     * Takes note that the disk will be nearly full soon.
+     * Records whether the disk will soon be nearly full.
      *
-     * @param low whether the smaller trim quorum is enough, until this is called with false
+     * @param low if true, the acceptor trims with the smaller trim quorum until this method is called with false
      */
     public void diskLow(boolean low) {
         accepted.diskLow(low);

@@ -1,6 +1,6 @@
 package io.synod.acceptor;
 
-/** Counts events as they happen; {@link AcceptorStats} says what each means. */
+/** The mutable counters of an acceptor. {@link AcceptorStats} explains each counter. */
 final class AcceptorCounters {
 
     long promises;

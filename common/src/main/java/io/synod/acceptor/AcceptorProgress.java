@@ -10,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the state that only rises, or is set once, over a sequence of an acceptor's writes. It refuses a sequence that
- * no correct acceptor can have written, because what is monotonic in the role must be monotonic in the store too. Not
- * thread-safe.
+ * Follows a sequence of an acceptor's writes, and tracks the state that may only rise or be set once, such as the
+ * promise and the log id. A write that no correct acceptor can have made, such as a lower promise, is refused with an
+ * exception. Not thread-safe.
  */
 public final class AcceptorProgress {
 
@@ -25,7 +25,7 @@ public final class AcceptorProgress {
     private long watermark;
     private @Nullable Memberships memberships;
 
-    /** Starts with what a store remembers. */
+    /** Starts with the state that was recovered from a store. */
     public AcceptorProgress(AcceptorRecovery from) {
         noted = new ArrayList<>(from.noted());
         storageId = from.storageId();
@@ -115,18 +115,19 @@ public final class AcceptorProgress {
     }
 
     /**
-     * The noted storage ids, by acceptor id. An id that was not noted is unknown, or lies beyond the end of the list.
+     * The storage ids that this acceptor has recorded, by acceptor id. Where no id was recorded, the entry is
+     * {@link StorageId#UNKNOWN} or lies beyond the end of the list.
      */
     public List<StorageId> noted() {
         return List.copyOf(noted);
     }
 
-    /** The log that was formed, or unknown. */
+    /** The id of the log that was formed, or {@link LogId#UNKNOWN}. */
     public LogId logId() {
         return logId;
     }
 
-    /** The highest ballot promised or accepted at. */
+    /** The highest ballot of any promise or accepted batch. */
     public Ballot promised() {
         return promised;
     }

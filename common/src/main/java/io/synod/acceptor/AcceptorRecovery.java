@@ -10,15 +10,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an acceptor's store remembers at the start.
+ * The state that an acceptor recovers from its store when it starts.
  *
  * @param storageId the id that the store was given when it was empty
- * @param noted the storage ids of all acceptors by id, {@link StorageId#UNKNOWN} where none was noted; may be shorter
- *     than there are acceptors
+ * @param noted the storage id that was recorded for each acceptor, by acceptor id; {@link StorageId#UNKNOWN} where none
+ *     was recorded. The list may have fewer entries than there are acceptors
  * @param logId the log that was formed, or {@link LogId#UNKNOWN}
- * @param promised the highest ballot promised or accepted at
+ * @param promised the highest ballot of any promise or accepted batch
  * @param trimPoint the trim point, 0 for none
- * @param accepted what was accepted above the trim point and is in memory, by rising instance
+ * @param accepted the accepted batches above the trim point that are in memory, by rising instance
  * @param rejoins whether the acceptor was told to rejoin, and is not a member yet
  * @param watermark an instance up to which all instances are decided, 0 for none; the true watermark may be higher
  * @param memberships who belongs to the cluster; null before a log was formed, and in a store of format 1
@@ -80,14 +80,14 @@ public record AcceptorRecovery(
                 memberships, batches);
     }
 
-    /** Returns a copy with all batches read into memory, so that they can be compared. */
+    /** Returns a copy with all batches read into memory, so that two recovered states can be compared. */
     public AcceptorRecovery inMemory() {
         return new AcceptorRecovery(storageId, noted, logId, promised, trimPoint,
                 stored == null ? accepted : stored.read(trimPoint + 1, Integer.MAX_VALUE), rejoins, watermark,
                 memberships);
     }
 
-    /** The highest instance accepted, or the trim point if there is none above. */
+    /** The highest instance accepted, or the trim point if nothing above it was accepted. */
     public long highest() {
         long inMemory = accepted.isEmpty() ? trimPoint : accepted.getLast().instance();
         return stored == null ? inMemory : Math.max(inMemory, stored.atStart().highest());

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Rebuilds an acceptor's state from a store's writes, in the order in which they were made. It refuses the same
- * sequences as {@link AcceptorProgress}. Not thread-safe.
+ * Rebuilds an acceptor's state from a store's writes, in the order in which they were made. Like
+ * {@link AcceptorProgress}, it throws on a write that no correct acceptor can have made. Not thread-safe.
  */
 public final class AcceptorReplay {
 
@@ -17,7 +17,7 @@ public final class AcceptorReplay {
     private final TreeMap<Long, AcceptedEntry> accepted = new TreeMap<>();
     private long batches;
 
-    /** Starts with an empty store of that id. */
+    /** Starts with an empty store that has the given storage id. */
     public AcceptorReplay(StorageId storageId) {
         progress = new AcceptorProgress(AcceptorRecovery.empty(storageId));
     }

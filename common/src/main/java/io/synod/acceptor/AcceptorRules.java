@@ -9,7 +9,10 @@ import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.PromisePage;
 import org.jspecify.annotations.Nullable;
 
-/** The decisions that the safety of an acceptor rests on, one method each, so that a test can break each on purpose. */
+/**
+ * The decisions on which the safety of an acceptor depends. Each decision is a method, so that a test can override it
+ * with a wrong one.
+ */
 class AcceptorRules {
 
     /** Returns whether a ballot may be promised: only a strictly higher one, or the same one again (rule S1). */
@@ -23,22 +26,22 @@ class AcceptorRules {
     }
 
     /**
-     * Returns whether a store is a member, and so may promise and answer reads. The members must include this very
-     * store: another store under the same acceptor id does not count (rule M6).
+     * Returns whether a store is a member, and so may promise and answer reads. The memberships must name the storage
+     * id {@code own}. Another store under the same acceptor id does not count (rule M6).
      */
     boolean isMember(Memberships memberships, int acceptor, StorageId own) {
         return memberships.names(acceptor, own);
     }
 
-    /** Returns whether a store votes in an instance: only if the members that decide it include that store (rule M6). */
+    /** Returns whether a store votes in an instance. It votes only if the instance's membership names it (rule M6). */
     boolean votesIn(Memberships memberships, int acceptor, StorageId own, long instance) {
         return memberships.votes(acceptor, own, instance);
     }
 
     /**
-     * Returns the trim point with which an acceptor begins once it knows its members: the last instance taken over from
-     * a former log. Instances that other members decided before this acceptor votes do not count as trimmed, because
-     * learners may still lack them (rule M8).
+     * Returns the initial trim point of an acceptor, which is the last instance that its log took over from a former
+     * log. The trim point is not raised to just below {@code first}, because learners may still lack the instances that
+     * were decided before this acceptor joined (rule M8).
      *
      * @param takenOver the last instance that was taken over, 0 for none
      * @param first the first instance that the acceptor votes in
@@ -48,42 +51,44 @@ class AcceptorRules {
     }
 
     /**
-     * Returns whether a batch is accepted although there is no room: only if a change of members needs it (rule M25).
+     * Returns whether a batch is accepted although the acceptor is full. That is allowed only for the batches that a
+     * change of members needs (rule M25).
      */
     boolean passesTheBound(boolean isOfChange) {
         return isOfChange;
     }
 
     /**
-     * Returns the last instance that a promise page covers. A page covers only the instances that were examined for it,
-     * because proposers take a covered instance without an entry as free (rule S4).
+     * Returns the last instance that a promise page covers. A page may cover only the instances that were examined for
+     * it. If a page covers an instance and has no entry for it, the proposer concludes that this acceptor accepted
+     * nothing there (rule S4).
      */
     long coveredThrough(long collectedThrough, long highestAccepted) {
         return collectedThrough >= highestAccepted ? PromisePage.NOTHING_ABOVE : collectedThrough;
     }
 
     /**
-     * Returns the highest instance that may be trimmed: no more than was asked for, and no more than the trim quorum
-     * holds durably (rule S9).
+     * Returns the highest instance that may be trimmed. A learner must have asked to trim that instance, and the trim
+     * quorum of learners must hold it durably (rule S9).
      */
     long trimBound(long asked, long durableAtQuorum) {
         return Math.min(asked, durableAtQuorum);
     }
 
     /**
-     * Returns whether fewer learners than the trim quorum are enough for a trim: only if the acceptor is nearly full
-     * (rule S9).
+     * Returns whether a trim may go ahead with fewer learners than the trim quorum. That is allowed only if the
+     * acceptor is nearly full (rule S9).
      */
     boolean mayTrimByMin(boolean nearlyFull) {
         return nearlyFull;
     }
 
     /**
-     * Returns how many learners must hold the instances that former members decided before these instances are trimmed.
-     * Silent learners are not waited for, so that the members can change again. The result is never below the smaller
-     * trim quorum {@code min} (rules S9, M22).
+     * Returns how many learners must hold an instance that former members decided before it is trimmed. The acceptor
+     * does not wait for silent learners, because the next change of members cannot begin until this trim is done. The
+     * result is never below the smaller trim quorum {@code min} (rules S9, M22).
      *
-     * @param heard how many learners were heard within a lease
+     * @param heard how many learners were heard within the duration of a registration's lease
      */
     int trimQuorumAfterChange(int quorum, int min, int heard) {
         return Math.max(min, Math.min(quorum, heard));
@@ -98,8 +103,8 @@ class AcceptorRules {
     }
 
     /**
-     * Returns whether a learner's reports still count after a change of members: only if the previous membership had
-     * the same learner at the same address (rule M21).
+     * Returns whether a learner's reports still count after a change of members. They count only if the previous
+     * membership had the same learner at the same address (rule M21).
      */
     boolean isSameLearner(Member learner, @Nullable Membership before) {
         return before != null && before.learners().contains(learner);

@@ -10,24 +10,24 @@ import io.synod.role.SettingRange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an acceptor is configured with.
+ * The settings of an acceptor.
  *
  * @param id the acceptor's id, from 0
- * @param layout the cluster
+ * @param layout which roles the cluster has
  * @param quorums the quorum sizes, for as many acceptors as the layout has
- * @param trimQuorum how many configured learners must have an instance durably before it may be trimmed; 0 only where there are
- *     no learners, and then nothing is ever trimmed
- * @param trimMin how many learners must have the instance if the acceptor is nearly full, or if members have changed
+ * @param trimQuorum how many configured learners must hold an instance durably before it may be trimmed; 0 only if
+ *     there are no learners, and then nothing is ever trimmed
+ * @param trimMin the smaller trim quorum, which is enough if the acceptor is nearly full or members have changed
  * @param heartbeatIntervalNanos how often the acceptor sends beacons, and repeats its requests to form the log
  * @param leaseNanos how long a learner stays registered unless it renews its registration
  * @param clientsMax how many clients may be registered at a time; configured learners are not counted
- * @param datagramBytesMax the largest datagram, header included; a page of a promise is cut to fit one
- * @param promisePagesMax how many pages answer one prepare at most
+ * @param datagramBytesMax the size of the largest datagram, header included; each page of a promise is cut to this size
+ * @param promisePagesMax the most pages that are sent in answer to one prepare
  * @param resendInstancesMax how many instances one resend request covers, at most
  * @param replyBytesMax after how many bytes the answer to one prepare or resend request ends; the message that crosses
  *     this limit is still sent whole
- * @param storedInstancesMax how far above the trim point it accepts, in instances
- * @param storedBytesMax how many bytes it stores before it refuses new instances
+ * @param storedInstancesMax how many instances above the trim point the acceptor accepts
+ * @param storedBytesMax how many bytes the acceptor stores before it refuses new instances
  * @param cachedBytesMax how many bytes of the newest batches stay in memory if a store has them too
  * @param continuation what a newly formed log takes over from a former log; null for nothing
  * @param formingLevel the protocol level that a new log is formed with
@@ -86,7 +86,8 @@ public record AcceptorSettings(
     }
 
     /**
-     * Sets how many learners must hold an instance before it is trimmed: normally, and if the acceptor is nearly full.
+     * Sets how many learners must hold an instance before it is trimmed: {@code learners} normally, and {@code min} if
+     * the acceptor is nearly full.
      */
     public AcceptorSettings withTrimQuorum(int learners, int min) {
         return new AcceptorSettings(id, layout, quorums, learners, min, heartbeatIntervalNanos, leaseNanos, clientsMax,
@@ -145,7 +146,10 @@ public record AcceptorSettings(
                 storedBytesMax, cachedBytesMax, former, formingLevel);
     }
 
-    /** Sets the protocol level that a new log is formed with. It is part of the log id, so all acceptors need the same. */
+    /**
+     * Sets the protocol level that a new log is formed with. The level is part of the log id, so all acceptors must be
+     * given the same level.
+     */
     public AcceptorSettings withFormingLevel(int level) {
         return new AcceptorSettings(id, layout, quorums, trimQuorum, trimMin, heartbeatIntervalNanos, leaseNanos,
                 clientsMax, datagramBytesMax, promisePagesMax, resendInstancesMax, replyBytesMax, storedInstancesMax,

@@ -3,12 +3,12 @@ package io.synod.acceptor;
 /**
  * A snapshot of an acceptor's counters, which count from its start.
  *
- * @param promises ballots promised to a prepare; a repeated promise is not counted again
+ * @param promises ballots promised in answer to a prepare; a repeated promise is not counted again
  * @param accepts batches accepted; a repeated accept is not counted again
  * @param preemptions prepares and accepts answered with Preempted
  * @param repeats resend requests answered
- * @param refusals accepts refused because the store had no room, or too much was waiting for a slow commit
- * @param conflicts accepts dropped because another batch was accepted there at the same ballot (rule S5)
+ * @param refusals accepts refused because the store had no room, or too many writes were waiting for a slow commit
+ * @param conflicts accepts dropped because the instance already had another batch at the same ballot (rule S5)
  * @param misdirected messages dropped because they name another sender, or because their sender may not send them
  * @param foreign messages dropped because they belong to another log
  * @param notVoting messages that need a voting acceptor, and arrived while this acceptor did not vote

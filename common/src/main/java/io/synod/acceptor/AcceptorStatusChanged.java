@@ -4,12 +4,12 @@ import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.role.Output;
 
 /**
- * An acceptor's status, or what it waits for, has changed.
+ * Reports that an acceptor's status, or the reason for that status, has changed.
  *
- * @param status whether it votes
- * @param reason a text that says which nodes the acceptor waits for to form or rejoin the log, which log it votes in,
- *     or why it stays out
- * @param remedy what an operator can do for it
+ * @param status whether the acceptor votes
+ * @param reason explains the status: which nodes the acceptor is waiting for, which log it votes in, or why it does not
+ *     vote
+ * @param remedy what an operator must do so that the acceptor votes again
  */
 public record AcceptorStatusChanged(AcceptorBeacon.Status status, String reason, RejoinRemedy remedy)
         implements Output {}

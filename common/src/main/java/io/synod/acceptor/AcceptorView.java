@@ -12,30 +12,30 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the acceptor's id
  * @param status whether it votes
- * @param reason which nodes the acceptor waits for to form or rejoin the log, which log it votes in, or why it stays
- *     out
+ * @param reason explains the status: which nodes the acceptor is waiting for, which log it votes in, or why it does not
+ *     vote
  * @param storageId its storage id
  * @param noted the storage ids it knows, by acceptor id
  * @param logId the log it belongs to, or {@link LogId#UNKNOWN}
  * @param promised the ballot it has promised
  * @param leader the ballot of the leader that it heard from last, or {@link Ballot#NONE}
- * @param leaderSilentMicros for how long that leader has been silent; {@link Long#MAX_VALUE} without one
+ * @param leaderSilentMicros for how long that leader has been silent; {@link Long#MAX_VALUE} if no leader was heard
  * @param watermark the instance up to which it knows all instances to be decided
  * @param trimPoint its trim point
  * @param trimAsked the highest instance that a learner has asked to trim
  * @param trimExcluded the ids of learners that it does not wait for when it trims, by rising id
  * @param leftOut the ids of learners that lack trimmed instances and must take them from another learner, by rising id
  * @param held the instance up to which each configured learner has reported its log to be durable, by learner id
- * @param highestInstance the highest instance it accepted in
+ * @param highestInstance the highest instance in which it has accepted a batch
  * @param storedInstances how many instances it stores
- * @param storedBytes how many bytes they take
- * @param used the used share of its room, from 0 to 1; at 1 it refuses new instances
+ * @param storedBytes how many bytes the stored instances take
+ * @param used the share of its storage limits that is used, from 0 to 1; at 1 it refuses new instances
  * @param diskNearlyFull whether it refuses new instances since its disk is nearly full
  * @param rejoin its progress in becoming a member
- * @param removed a text that says that its store was removed from the members; null if the store is a member, or never
- *     was one
- * @param registered who is registered, and whether for batches or votes
- * @param counters what it has counted
+ * @param removed the message that its store was removed from the members; null if the store is a member, or never was a
+ *     member
+ * @param registered the registered learners and clients
+ * @param counters its event counters
  */
 public record AcceptorView(
         int id,

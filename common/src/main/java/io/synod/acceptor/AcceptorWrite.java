@@ -14,17 +14,18 @@ import io.synod.role.Write;
 public sealed interface AcceptorWrite extends Write {
 
     /**
-     * A prepare was promised.
+     * The acceptor has promised a ballot in answer to a prepare.
      *
-     * @param ballot the ballot, above every one promised or accepted at before
+     * @param ballot the ballot, which is above the ballots of all earlier promises and accepted batches
      */
     record Promised(Ballot ballot) implements AcceptorWrite {}
 
     /**
-     * A batch was accepted; it replaces what was accepted in the instance before. This also promises its ballot.
+     * The acceptor has accepted a batch, which replaces any earlier batch of the instance. This write also raises the
+     * promise to the batch's ballot.
      *
      * @param instance the instance, above the trim point
-     * @param ballot the ballot, at or above the one promised
+     * @param ballot the ballot, at or above the promised ballot
      * @param batch the batch
      */
     record BatchAccepted(long instance, Ballot ballot, Bytes batch) implements AcceptorWrite {}
@@ -45,9 +46,9 @@ public sealed interface AcceptorWrite extends Write {
     record LogFormed(LogId logId) implements AcceptorWrite {}
 
     /**
-     * Who belongs to the cluster, as the node knows it now.
+     * The node has learned of newer memberships, which say who belongs to the cluster.
      *
-     * @param memberships newer than those known before
+     * @param memberships the memberships, which are newer than any that were written before
      */
     record MembershipsKnown(Memberships memberships) implements AcceptorWrite {}
 
@@ -55,21 +56,21 @@ public sealed interface AcceptorWrite extends Write {
      * All instances up to the watermark are known to be decided. This is written only along with other writes, so the
      * stored watermark may lag behind.
      *
-     * @param watermark the instance, above the one written before
+     * @param watermark the new watermark, which is above the previously written watermark
      */
     record WatermarkKnown(long watermark) implements AcceptorWrite {}
 
     /**
-     * What was accepted at or below an instance is dropped.
+     * The batches at or below the new trim point are dropped.
      *
-     * @param trimPoint the instance, above the trim point before
+     * @param trimPoint the new trim point, which is above the previous trim point
      */
     record TrimAdvanced(long trimPoint) implements AcceptorWrite {}
 
     /**
      * The acceptor was told to rejoin. This is stored so that the acceptor still asks to rejoin after a restart.
      *
-     * @param storageId the id of its store, which has formed no log
+     * @param storageId the id of the acceptor's store, which belongs to no log yet
      */
     record ToldToRejoin(StorageId storageId) implements AcceptorWrite {}
 }

@@ -6,9 +6,9 @@ import java.util.ArrayDeque;
 import java.util.TreeMap;
 
 /**
- * Keeps the newest batches of an acceptor with a durable store in memory, and reads older ones back. A batch stays in
- * memory at least until it is durable. The bytes read back in one round are bounded, because the event loop waits for
- * the disk meanwhile.
+ * Keeps an acceptor's newest batches in memory, and reads older batches back from its durable store. A batch stays in
+ * memory at least until it is durable. Each round of the event loop may read only a limited number of bytes, because a
+ * read blocks the loop.
  */
 final class BatchMemory {
 
@@ -16,12 +16,12 @@ final class BatchMemory {
     private static final int READ_BYTES = 64 << 10;
 
     /**
-     * The most bytes read in one round. A slow disk needs about 20 ms for them, well below the leader timeout of 300
-     * ms.
+     * The most bytes that are read in one round of the event loop. A slow disk reads this much in about 20 ms, which is
+     * well below the leader timeout of 300 ms.
      */
     private static final long ROUND_BYTES_MAX = 2 << 20;
 
-    /** By how many bytes the batches that are not durable yet may exceed {@link #bytesMax}. */
+    /** How many bytes beyond {@link #bytesMax} may stay in memory while batches wait to become durable. */
     private static final long WAITING_BYTES_MAX = 64 << 20;
 
     private final StoredBatches store;
@@ -78,12 +78,12 @@ final class BatchMemory {
         return bytes;
     }
 
-    /** Whether the store keeps up, so that there is room for another batch. */
+    /** Whether there is room for another batch. There is none while too many batches wait to become durable. */
     boolean hasRoom() {
         return bytes <= bytesMax + WAITING_BYTES_MAX;
     }
 
-    /** Lets go of what is trimmed. */
+    /** Frees the memory of the batches up to and including instance {@code to}. */
     void trim(long to) {
         readLast.clear();
         while (!newest.isEmpty() && newest.getFirst().instance() <= to) {
@@ -96,7 +96,7 @@ final class BatchMemory {
         makeRoom();
     }
 
-    /** Whether an instance that is not in memory may still be read in this round. */
+    /** Whether the read budget of this round still allows reading an instance that is not in memory. */
     boolean mayRead(long instance) {
         return roundBytesLeft > 0 || readLast.containsKey(instance);
     }

@@ -8,7 +8,7 @@ import io.synod.protocol.Ballot;
  */
 final class LeaderContact {
 
-    /** How far the newest promise has come on its way to the disk. */
+    /** The stages through which the newest promise passes until it is durable. */
     private enum Promise {
         NONE, WRITTEN, IN_COMMIT, DURABLE
     }
@@ -24,9 +24,9 @@ final class LeaderContact {
     }
 
     /**
-     * Records a promise to a candidate. The candidate cannot lead before the promise is durable, so its silence counts
-     * only from then on. Otherwise, if a sync took longer than the leader timeout, rivals would preempt every
-     * candidate.
+     * Records a promise to a candidate. The candidate cannot lead before the promise is durable, so the acceptor begins
+     * to measure the candidate's silence only then. Otherwise, if a sync took longer than the leader timeout, rivals
+     * would preempt every candidate.
      */
     void promised(Ballot candidate, long nowNanos) {
         heardFrom(candidate, nowNanos);
@@ -53,7 +53,7 @@ final class LeaderContact {
         return ballot;
     }
 
-    /** For how long the leader was silent, in microseconds; {@link Long#MAX_VALUE} if there never was one. */
+    /** For how long the leader has been silent, in microseconds; {@link Long#MAX_VALUE} if no leader was ever heard. */
     long silentMicros(long nowNanos) {
         if (promise != Promise.NONE) {
             return 0;

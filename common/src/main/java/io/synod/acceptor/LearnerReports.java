@@ -34,7 +34,7 @@ final class LearnerReports {
      * Switches to a new set of learners. The report of a learner that was removed, or whose id now belongs to another
      * process, is forgotten (rule M21).
      *
-     * @param stay the learners that are the same as before
+     * @param stay the learners that the change of members left unchanged
      */
     void use(Ids newLearners, Ids stay, long nowNanos) {
         learners = newLearners;
@@ -48,8 +48,9 @@ final class LearnerReports {
     }
 
     /**
-     * Takes a report. A new storage id voids what was reported under the old one. Within one incarnation the
-     * generations of a learner's storage ids rise, so a report with a lower generation is late and is ignored.
+     * Records a learner's report. A report with a new storage id replaces all that the learner reported under its old
+     * storage id. While a learner runs, the generation of its storage id only rises. So a report from the same
+     * incarnation with a lower generation has arrived late, and is ignored.
      */
     void report(int learner, long incarnation, StorageId storageId, long durableThrough) {
         if (incarnations[learner] == incarnation && storageId.generation() < storageIds[learner].generation()) {
@@ -104,7 +105,7 @@ final class LearnerReports {
         excluded[learner] = true;
     }
 
-    /** The ids of the learners that are not waited for, by rising id. */
+    /** The ids of the learners that trimming does not wait for, by rising id. */
     List<Integer> excluded() {
         List<Integer> ids = new ArrayList<>();
         for (int learner = 0; learner < learners.end(); learner++) {
@@ -116,8 +117,8 @@ final class LearnerReports {
     }
 
     /**
-     * The ids of the learners that lack something at or below an instance, by rising id. A learner that has not
-     * reported since its own start, or since this acceptor's start, is listed only after a silence of
+     * The ids of the learners that do not hold the log up to {@code instance}, by rising id. A learner that has not
+     * reported since its own start, or since this acceptor's start, is listed only after it has been silent for
      * {@code silentNanosMin}.
      */
     List<Integer> below(long instance, long nowNanos, long silentNanosMin) {
@@ -131,7 +132,7 @@ final class LearnerReports {
         return ids;
     }
 
-    /** A learner has asked to trim everything at or below an instance. */
+    /** Records that a learner has asked to trim everything at or below an instance. */
     void ask(long instance) {
         asked = Math.max(asked, instance);
     }
@@ -142,9 +143,9 @@ final class LearnerReports {
     }
 
     /**
-     * Returns the instance up to which {@code quorum} learners hold the log durably, which is the quorum-th highest
-     * report. Excluded learners do not count. If fewer than {@code quorum} learners remain, the result is their lowest
-     * report, and if none remains it is 0.
+     * Returns the highest instance up to which at least {@code quorum} learners hold the log durably. Excluded learners
+     * do not count. If fewer than {@code quorum} learners remain, the result is the lowest instance that they reported.
+     * If no learner remains, the result is 0.
      */
     long durableAt(int quorum) {
         long[] sorted = new long[learners.count()];

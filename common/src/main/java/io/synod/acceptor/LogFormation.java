@@ -20,24 +20,25 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether an acceptor votes (rule S10). A log is formed once, by all acceptors together. An acceptor that lost
- * its store finds out because another acceptor has noted the storage id of the lost store.
+ * Decides whether an acceptor votes (rule S10). A log is formed once, by all acceptors together, and each acceptor
+ * notes the storage ids of the others. An acceptor that has lost its store finds out about the loss because another
+ * acceptor still knows it by the old storage id.
  *
  * <table>
  * <caption>Status</caption>
  * <tr><th>from</th><th>to</th><th>when</th></tr>
  * <tr><td>(start)</td><td>VOTING</td><td>the store remembers a formed log</td></tr>
- * <tr><td>(start)</td><td>OUT</td><td>the store remembers a log that the configured one continues</td></tr>
+ * <tr><td>(start)</td><td>OUT</td><td>the store belongs to a former log, which the configured log continues</td></tr>
  * <tr><td>(start)</td><td>FORMING</td><td>otherwise</td></tr>
- * <tr><td>FORMING</td><td>VOTING</td><td>every other acceptor, with the storage id that is noted here, has noted this
- *     one's storage id and would form the same log</td></tr>
- * <tr><td>FORMING</td><td>OUT</td><td>another acceptor knew this one by another storage id, or would form, has formed
- *     or was told of another log</td></tr>
+ * <tr><td>FORMING</td><td>VOTING</td><td>every other acceptor has noted this acceptor's storage id and would form the
+ *     same log, and has said so from the store that is noted here</td></tr>
+ * <tr><td>FORMING</td><td>OUT</td><td>another acceptor knows this acceptor by a different storage id, or names a
+ *     different log</td></tr>
  * <tr><td>VOTING</td><td>OUT</td><td>most learners have delivered in another log, and none is known to have delivered
  *     in this log; or neither of the newest two memberships includes the acceptor's store</td></tr>
  * <tr><td>FORMING, VOTING, REJOINING</td><td>OUT</td><td>the store failed</td></tr>
- * <tr><td>(start), OUT</td><td>REJOINING</td><td>it has lost what it knew, and was told to rejoin</td></tr>
- * <tr><td>FORMING, OUT, REJOINING</td><td>VOTING</td><td>it has voted in no log, and members include its
+ * <tr><td>(start), OUT</td><td>REJOINING</td><td>the acceptor has lost its store, and was told to rejoin</td></tr>
+ * <tr><td>FORMING, OUT, REJOINING</td><td>VOTING</td><td>the acceptor has voted in no log, and the members include its
  *     store</td></tr>
  * </table>
  *
@@ -47,15 +48,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogFormation {
 
-    /** Another acceptor, as this one knows it. */
+    /** The state that this acceptor keeps about another acceptor. */
     private static final class Peer {
         /** The first storage id that was heard from the peer. */
         StorageId noted = StorageId.UNKNOWN;
         /** The peer's new storage id, if it came back with another store. Replies from that store do not count. */
         StorageId changed = StorageId.UNKNOWN;
-        /** Whether it has noted this acceptor's id. */
+        /** Whether the peer has noted this acceptor's storage id. */
         boolean answered;
-        /** The log that it named last. */
+        /** The log that the peer named in its last reply. */
         LogId logId = LogId.UNKNOWN;
     }
 
@@ -68,7 +69,7 @@ final class LogFormation {
     private final StorageId own;
     /** Whether the store must not be relied on, because it has failed or belongs to a log that has ended. */
     private boolean storageFailed;
-    /** The learners that have delivered in a log other than the one that this acceptor votes in. */
+    /** The learners that have delivered in a log that this acceptor does not vote in. */
     private final BitSet learnersElsewhere = new BitSet();
     /** Whether a learner is known to have delivered in the log that this acceptor votes in. */
     private boolean deliveredHere;
@@ -76,7 +77,7 @@ final class LogFormation {
 
     private Status status = Status.FORMING;
     private LogId logId = LogId.UNKNOWN;
-    /** The log in which a learner said that it has delivered, while this acceptor was forming. */
+    /** The log in which a learner has delivered, if a learner named such a log while this acceptor was forming. */
     private LogId deliveredLog = LogId.UNKNOWN;
     private String deliveredBy = "";
     private String reason = "";
@@ -151,9 +152,9 @@ final class LogFormation {
     }
 
     /**
-     * Sends a {@link Form} to each other acceptor that does not agree yet. {@code nodes} has the nodes of all
-     * acceptors, by id. An acceptor that lost its store keeps asking until it is told the memberships. They may already
-     * include its new store, and it believes that only when it hears it from an acceptor.
+     * Sends a {@link Form} to each other acceptor that does not agree on the log yet. {@code nodes} has the nodes of
+     * all acceptors, by id. An acceptor that lost its store keeps sending until it is told the memberships. The
+     * memberships may already include its new store, but it believes that only when another acceptor says so.
      */
     void ask(List<NodeId> nodes, Effects effects) {
         if (status != Status.FORMING && !(isReplaceable() && told == null)) {
@@ -167,7 +168,7 @@ final class LogFormation {
         }
     }
 
-    /** Notes the storage id of another acceptor, and answers. It does so in every status. */
+    /** Notes the storage id of another acceptor and answers it, whatever the status of this acceptor is. */
     void onForm(int acceptorId, NodeId node, Form form, Effects effects) {
         note(acceptorId, form.storageId(), effects);
         effects.send(node, new FormReply(peers[acceptorId].noted, own, logToName()));
@@ -192,9 +193,9 @@ final class LogFormation {
     }
 
     /**
-     * Records that a configured learner has delivered in a log. If only a minority of the learners has a store of
-     * another log, those learners must refuse to run. If a majority has, all acceptors lost the former log and formed
-     * this one afterwards, and this acceptor stays out.
+     * Records that a configured learner has delivered in a log. If only a minority of the learners have delivered in
+     * another log, those learners have the wrong stores and must refuse to run. If a majority have, then all acceptors
+     * lost that other log and formed a new log afterwards, so this acceptor stops voting.
      */
     void onDelivered(int learnerId, LogId log) {
         if (continuation != null && continuation.ends(log)) {
@@ -225,15 +226,15 @@ final class LogFormation {
     }
 
     /**
-     * Records that a configured learner has delivered nothing. If it had a store of another log, that store was
-     * replaced.
+     * Records that a configured learner has delivered nothing. If the learner had a store of another log before, that
+     * store has been replaced.
      */
     void onNothingDelivered(int learnerId) {
         learnersElsewhere.clear(learnerId);
     }
 
     /**
-     * Records that the store has failed. The acceptor stays out, because its promises and votes could be lost
+     * Records that the store has failed. The acceptor stops voting, because its promises and votes could be lost
      * (rule S2).
      */
     void onStorageFailed(String reason) {
@@ -252,7 +253,7 @@ final class LogFormation {
         return configured.acceptors().size() - 1;
     }
 
-    /** How many other acceptors have noted this one's id and name the same log. */
+    /** How many other acceptors have noted this acceptor's storage id and would form the same log. */
     int agreed() {
         int count = 0;
         for (int i = 0; i < peers.length; i++) {
@@ -285,7 +286,8 @@ final class LogFormation {
 
     /** Reconstructs the memberships for a store that has a formed log but no memberships, as in store format 1. */
     Memberships remembered() {
-        // The log may have been formed at another level than the one now configured. The log id shows which level.
+        // The log may have been formed at a protocol level other than the configured level. The level is hashed into
+        // the log id, so try each level until the id matches.
         for (int level = Levels.OWN.lowest(); level <= Levels.OWN.highest(); level++) {
             if (candidate().isKnown() && formedAt(level).logId().equals(logId)) {
                 return formedAt(level);
@@ -295,8 +297,8 @@ final class LogFormation {
     }
 
     /**
-     * Takes the memberships that another node sent. If this acceptor is still forming a log, they show that the other
-     * acceptors have already formed one, with or without this acceptor's store.
+     * Handles the memberships that another node sent. If this acceptor is still forming a log, the memberships show
+     * that the other acceptors have already formed the log, with or without this acceptor's store.
      */
     void onMemberships(Memberships memberships, Effects effects) {
         if (memberships.number() == 0) {
@@ -326,8 +328,9 @@ final class LogFormation {
     }
 
     /**
-     * Handles the removal of this acceptor's store. Until the next change the store still serves the instances that its
-     * membership decided, and no later membership names it again (rule M10).
+     * Checks whether the newest membership has removed this acceptor's store. A removed store still serves the
+     * instances that it helped to decide, until the next change of members. No later membership names the store again
+     * (rule M10).
      */
     private void leaveUnlessNamed(Memberships memberships) {
         if (memberships.newest().names(id, own)) {
@@ -341,7 +344,8 @@ final class LogFormation {
     }
 
     /**
-     * Returns a text that says that the store was removed from the members; null if it is a member, or never was one.
+     * Returns the message that the store was removed from the members; null if the store is a member, or never was a
+     * member.
      */
     @Nullable
     String removed() {
@@ -349,8 +353,8 @@ final class LogFormation {
     }
 
     /**
-     * Whether a new membership may include this store although the acceptor does not vote. That is so if the acceptor
-     * has lost its former store and nothing else is wrong.
+     * Whether the acceptor does not vote now, but a change of members may admit its store. That is the case if the
+     * acceptor has lost its former store and nothing else is wrong.
      */
     private boolean isReplaceable() {
         return (status == Status.OUT || status == Status.REJOINING) && !storageFailed && !outForLearners
@@ -372,7 +376,7 @@ final class LogFormation {
 
     // Rejoining
 
-    /** What an operator can do for the acceptor. */
+    /** Returns what an operator must do so that the acceptor votes again. */
     RejoinRemedy remedy() {
         if (status == Status.FORMING || status == Status.VOTING || outForLearners || removed != null) {
             return RejoinRemedy.NONE;
@@ -391,8 +395,8 @@ final class LogFormation {
     }
 
     /**
-     * Starts rejoining. The status in each beacon then asks the leader for a change of members that replaces the lost
-     * store with this one. A second call changes nothing.
+     * Starts rejoining. The acceptor's beacons then carry the status REJOINING, which asks the leader to replace the
+     * lost store with the new store by a change of members. A second call changes nothing.
      *
      * @return the reason why the acceptor cannot rejoin; null if it rejoins
      */
@@ -430,7 +434,7 @@ final class LogFormation {
         };
     }
 
-    /** Returns a text that says which nodes the acceptor waits for, which log it votes in, or why it stays out. */
+    /** Explains the status: which nodes the acceptor is waiting for, which log it votes in, or why it does not vote. */
     String reason() {
         return switch (status) {
             case VOTING -> removed == null ? "votes in log " + logId
@@ -475,7 +479,7 @@ final class LogFormation {
         }
     }
 
-    /** The log that this acceptor can form; unknown as long as it does not know all storage ids. */
+    /** The id of the log that this acceptor would form; unknown until it knows the storage ids of all acceptors. */
     private LogId candidate() {
         for (Member acceptor : configured.acceptors()) {
             if (!peers[acceptor.id()].noted.isKnown()) {
@@ -485,7 +489,7 @@ final class LogFormation {
         return formed().logId();
     }
 
-    /** The log to name to another acceptor, which compares it with the one that it can form. */
+    /** Returns the log id for a {@link FormReply}. The receiver compares this id with the log id that it would form. */
     private LogId logToName() {
         if (logId.isKnown()) {
             return logId;
@@ -497,7 +501,7 @@ final class LogFormation {
         return peer.answered && peer.logId.equals(candidate());
     }
 
-    /** Makes the acceptor stay out if a log other than the one that it can form exists, or is about to be formed. */
+    /** Sets the status to OUT if a learner or another acceptor names a log that this acceptor would not form. */
     private void judge() {
         LogId candidate = candidate();
         if (status != Status.FORMING || !candidate.isKnown()) {

@@ -24,7 +24,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The configured nodes that an acceptor talks to. The node has already checked that a sender is who it claims to be.
+ * The configured nodes that an acceptor talks to. This class does not authenticate senders, because the acceptor's node
+ * has already done so.
  */
 final class Peers {
 
@@ -97,7 +98,7 @@ final class Peers {
         };
     }
 
-    /** Returns whether a ballot is the sender's own, of its present incarnation. */
+    /** Returns whether a ballot belongs to the sender's present incarnation, and the sender is a known proposer. */
     private boolean isProposerOf(Ballot ballot, Sender from) {
         return ballot.round() > 0 && from.incarnation() == ballot.incarnation()
                 && ballot.proposerId() == from.id() && proposers.contains(from.node());

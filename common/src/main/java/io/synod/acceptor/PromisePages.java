@@ -20,7 +20,7 @@ final class PromisePages {
     private final AcceptorRules rules;
     private final int entryBytesMax;
 
-    /** @param formation knows the log and the storage ids that a page names */
+    /** @param formation supplies the log id and the storage ids for each page */
     PromisePages(AcceptorSettings settings, AcceptorRules rules, AcceptedBatches accepted, LogFormation formation) {
         this.settings = settings;
         this.rules = rules;
@@ -30,7 +30,10 @@ final class PromisePages {
                 - MessageSize.ofEmptyPromise(settings.layout().acceptors());
     }
 
-    /** Sends the pages that begin at instance {@code from}. If there are too many, the proposer asks for the rest. */
+    /**
+     * Sends the pages that begin at instance {@code from}. If the pages do not all fit into one answer, the proposer
+     * asks for the rest.
+     */
     void send(NodeId to, Ballot promised, long from, long watermark, Effects effects) {
         long next = from;
         int bytesLeft = settings.replyBytesMax();
@@ -38,7 +41,7 @@ final class PromisePages {
             List<AcceptedEntry> entries = new ArrayList<>();
             long collected = collect(next, entries);
             if (collected < next) {
-                // This round may read no more from the store. The proposer will ask again.
+                // The read budget for the store is used up in this round. The proposer will ask again.
                 return;
             }
             long through = rules.coveredThrough(collected, accepted.highest());
@@ -55,11 +58,11 @@ final class PromisePages {
     }
 
     /**
-     * Collects the entries of the page that begins at an instance. A page has at least one entry if there is any, so a
-     * batch larger than a datagram travels by itself, in fragments.
+     * Collects the entries of the page that begins at an instance. The first entry is taken whatever its size, so a
+     * batch larger than a datagram gets a page of its own, which is sent in fragments.
      *
      * @param from the first instance of the page
-     * @param entries where to put what was accepted, by rising instance
+     * @param entries receives the accepted batches, by rising instance
      * @return the last instance that the page covers; at or above the highest accepted instance if this is the last
      *     page
      */

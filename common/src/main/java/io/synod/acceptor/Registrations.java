@@ -27,13 +27,16 @@ final class Registrations {
      * @param incarnation the incarnation that registered
      * @param logId the log it knows, or {@link LogId#UNKNOWN}
      * @param batches whether it wants batches, or only votes
-     * @param envelopes whether the envelopes of the batches are enough for it
-     * @param leaseEndNanos when it is forgotten
+     * @param envelopes whether it needs only the envelopes of a batch, which are the entries without values and keys
+     * @param leaseEndNanos when the registration expires
      */
     record Registration(NodeId node, long incarnation, LogId logId, boolean batches, boolean envelopes,
             long leaseEndNanos) {}
 
-    /** A node that is sent each {@link Accepted}, and whether it wants the batch, the envelopes or only the vote. */
+    /**
+     * A node that is sent each {@link Accepted}. It gets the whole batch, the batch without its values (the envelopes),
+     * or only the vote.
+     */
     private record Recipient(NodeId node, boolean batches, boolean envelopes) {}
 
     private final int clientsMax;
@@ -78,7 +81,7 @@ final class Registrations {
         return true;
     }
 
-    /** Forgets a node, if the incarnation that registered asks for it. */
+    /** Removes the sender's registration, but only if the same incarnation of the sender made it. */
     void deregister(Sender from) {
         Registration registration = byNode.get(from.node());
         if (registration != null && registration.incarnation() == from.incarnation()) {
@@ -103,7 +106,7 @@ final class Registrations {
 
     /**
      * Sends an {@link Accepted} to each node once. Clients come first, because they are waiting for the outcome of
-     * their values. Then come the learners, and then the proposer unless its node is registered too.
+     * their values. The learners come next. The proposer comes last, unless its node was already served as a learner.
      */
     void send(Accepted whole, NodeId proposerNode, Effects effects) {
         if (!proposerNode.equals(proposer)) {

@@ -4,13 +4,14 @@ import io.synod.protocol.message.AcceptedEntry;
 import java.util.List;
 
 /**
- * The accepted batches in an acceptor's store. The role keeps only the newest batches in memory, and reads the others
- * back through this interface. Called by the role's thread.
+ * The accepted batches in an acceptor's store. The acceptor keeps only the newest batches in memory, and reads the
+ * others back through this interface. Only the acceptor's thread calls these methods.
  */
 public interface StoredBatches {
 
     /**
-     * Returns the index of the batches that were stored at the start. The role takes ownership of it, and changes it.
+     * Returns the index of the batches that were in the store at the start. The acceptor takes ownership of the index
+     * and modifies it.
      */
     AcceptedPages atStart();
 
@@ -21,12 +22,13 @@ public interface StoredBatches {
     long durable();
 
     /**
-     * Reads what was accepted.
+     * Reads accepted batches from the store.
      *
      * @param first the instance to begin with
-     * @param bytesMax reading ends when the batches come to so many bytes; at least one is returned if there is any
-     * @return what is there, by rising instance
-     * @throws UnreadableBatchException if it cannot be read
+     * @param bytesMax reading ends once the batches total this many bytes; the first batch is returned whatever its
+     *     size
+     * @return the stored batches, by rising instance
+     * @throws UnreadableBatchException if a batch cannot be read
      */
     List<AcceptedEntry> read(long first, int bytesMax);
 }

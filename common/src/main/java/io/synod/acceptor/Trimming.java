@@ -101,7 +101,10 @@ final class Trimming {
         }
     }
 
-    /** Trims in every round while the acceptor is nearly full, because the next report may come too late. */
+    /**
+     * While the acceptor is nearly full, tries to trim in every round of the event loop. The acceptor could be full
+     * before the next report of a learner arrives.
+     */
     void onRound(long nowNanos, Effects effects) {
         if (accepted.isNearlyFull() && formation.status() == Status.VOTING) {
             trimAsFarAsAllowed(nowNanos, effects);
@@ -117,7 +120,8 @@ final class Trimming {
         }
         if (rules.mayTrimByMin(accepted.isNearlyFull())) {
             long most = rules.trimBound(reports.asked(), reports.durableAt(settings.trimMin()));
-            // Trim only until half of the room is free, so that slower learners may still find the rest here.
+            // Trim only until half of the room is free, so that slower learners can still fetch the remaining instances
+            // from this acceptor.
             to = most <= accepted.trimPoint() ? to : Math.max(to, Math.min(most, accepted.halfFullPoint()));
         }
         if (to > accepted.trimPoint()) {
@@ -131,7 +135,7 @@ final class Trimming {
         reports.start(nowNanos);
     }
 
-    /** Takes note of the present incarnation of a configured learner. */
+    /** Records the present incarnation of a configured learner. */
     void onIncarnation(int learner, long incarnation, long nowNanos) {
         reports.heardFrom(learner, nowNanos);
         reports.onIncarnation(learner, incarnation);
@@ -142,7 +146,7 @@ final class Trimming {
         return reports.asked();
     }
 
-    /** The ids of the learners that are not waited for, by rising id. */
+    /** The ids of the learners that trimming does not wait for, by rising id. */
     List<Integer> excluded() {
         return reports.excluded();
     }

@@ -7,24 +7,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the services of a cluster say of their health at one moment. Any thread may use a report.
+ * The health reports of all services of a cluster at one moment. Any thread may use a report.
  *
- * @param services the members and the client-services, in the order in which sentences name them
+ * @param services the members and the client-services, in the order in which a {@link Verdict} lists them
  * @param quorums how many acceptors must vote
  */
 public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
 
-    /** A learner that lacks more instances than this is behind. */
+    /** A learner counts as behind if it lacks more than this many instances. */
     private static final int LAG_INSTANCES_MAX = 2_000;
 
-    /** Returns the members with a role. */
+    /** Returns the members that host the given role. */
     public List<ServiceReport> with(RoleType role) {
         return services.stream().filter(service -> service.hosts(role)).toList();
     }
 
     /**
-     * Returns the service that leads; null if none does. After a process was paused, two services may briefly both claim to lead, and
-     * then the one that was elected last counts.
+     * Returns the service that leads; null if no service leads. After a process was paused, two services may briefly
+     * both claim to lead. The result is then the service that was elected last.
      */
     public @Nullable ServiceReport leader() {
         return services.stream().filter(ServiceReport::isLeader).max(Comparator.comparingLong(ServiceReport::round))
@@ -42,13 +42,18 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
         return services.stream().anyMatch(ServiceReport::runs);
     }
 
-    /** Returns whether a proposer leads and takes values, and enough acceptors vote and have room for them. */
+    /**
+     * Returns whether a proposer leads and takes new values, and enough acceptors vote and have room for new values.
+     */
     public boolean takesValues() {
         ServiceReport leader = leader();
         return leader != null && leader.leads() && !leader.refusesForRoom() && voting() >= quorums.phase2();
     }
 
-    /** Returns whether the cluster takes values and every service is healthy. A learner may be behind meanwhile. */
+    /**
+     * Returns whether the cluster takes values and every service is healthy. A learner that lags still counts as
+     * healthy.
+     */
     public boolean isHealthy() {
         return takesValues() && services.stream().allMatch(ServiceReport::isHealthy);
     }
@@ -58,23 +63,27 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
     }
 
     /**
-     * Returns whether so many acceptors lost their data that the others can neither decide nor bring them back. An
-     * acceptor that does not answer counts as one that has its data.
+     * Returns whether so many acceptors lost their data that the remaining acceptors can neither decide values nor let
+     * the others rejoin. An acceptor that does not answer is assumed to have its data.
      */
     public boolean isQuorumLost() {
         long intact = with(RoleType.ACCEPTOR).stream().filter(acceptor -> !acceptor.hasLostData()).count();
-        // An established leader needs no new promises from the present members, so a phase-2 quorum is enough to replace an acceptor.
+        // An established leader needs no new promises from the present members, so a phase-2 quorum is enough to
+        // replace an acceptor.
         return intact < (leader() == null ? neededToGoOn() : quorums.phase2());
     }
 
-    /** Returns how many acceptors with intact data are needed to elect a leader, to decide, and to bring another acceptor back. */
+    /**
+     * Returns how many acceptors with intact data are needed to elect a leader, to decide values, and to let another
+     * acceptor rejoin.
+     */
     public int neededToGoOn() {
         return Math.max(quorums.phase1(), quorums.phase2());
     }
 
     /**
-     * Returns how many instances a service's learner is behind the highest instance that any service knows to be decided. Returns -1
-     * if the service has no learner that follows the log.
+     * Returns by how many instances a service's learner lags behind the highest instance that any service knows to be
+     * decided. Returns -1 if the service has no learner that follows the log.
      */
     public long lag(ServiceReport service) {
         long decided = services.stream().mapToLong(ServiceReport::highestDecided).max().orElse(0);

@@ -9,13 +9,13 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The health that one service reports, or the reason why it reports nothing. Only this class knows which fields of a view matter for
- * health. Any thread may use a report.
+ * The health that one service reports, or the reason why it reports nothing. Only this class knows which fields of a
+ * {@link ServiceView} matter for health. Any thread may use a report.
  *
  * @param name the name of the service in messages, such as {@code acceptor-0}
  * @param type the type of its node
- * @param id its id; -1 if the observer knows none
- * @param presence what the observer sees of its process
+ * @param id its id; -1 if the id is not known
+ * @param presence whether its process is known to run
  * @param absence why the service does not answer, as the rest of a sentence such as "is down"; null if it answers
  * @param ready whether its readiness probe is up
  * @param view its answer; {@link ServiceView#NONE} if it gave none
@@ -23,18 +23,19 @@ import org.jspecify.annotations.Nullable;
 public record ServiceReport(String name, NodeType type, int id, Presence presence, @Nullable String absence,
         boolean ready, ServiceView view) {
 
-    /** What an observer sees of a service's process. */
+    /** Whether a service's process runs, as far as the program that collects the reports can see. */
     public enum Presence {
         /** The launcher has started the process, and it runs. */
         RUNNING,
         /** The launcher manages the process, but the process does not run. */
         DOWN,
-        /** The observer can reach the service only over HTTP. */
+        /** The process cannot be seen, because the service can be reached only over HTTP. */
         UNSEEN
     }
 
     /**
-     * A consumer counts as late if this many values are waiting for it, or if they take up the following percentage of the retention.
+     * A consumer counts as late if this many values are waiting for it. It is also late if the waiting values take up
+     * {@link #CONSUMER_PERCENT_MAX} percent of the log that the learner may retain.
      */
     private static final long CONSUMER_VALUES_MAX = 100_000;
 
@@ -51,17 +52,17 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return type != NodeType.CLIENT && type.hosts(role);
     }
 
-    /** Returns whether the service runs, as far as the observer can tell. */
+    /** Returns whether the service runs. If its process cannot be seen, the service counts as running if it answers. */
     public boolean runs() {
         return presence == Presence.UNSEEN ? absence == null : presence == Presence.RUNNING;
     }
 
-    /** Returns whether the service runs, is ready, and has no complaint. */
+    /** Returns whether the service runs, is ready, and has no {@link #complaints}. */
     public boolean isHealthy() {
         return runs() && ready && complaints().isEmpty();
     }
 
-    /** Returns what is wrong with the service, each as the rest of a sentence that begins with its name. */
+    /** Returns the problems of the service. Each text completes a sentence that begins with the service's name. */
     public List<String> complaints() {
         List<String> complaints = new ArrayList<>();
         if (isHalted()) {
@@ -92,7 +93,10 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         }
     }
 
-    /** A service whose loop has stopped or failed still shows the last views of its roles, which say nothing of the present. */
+    /**
+     * Returns whether the views of the roles are up to date. A service whose event loop has stopped or failed keeps
+     * showing its last views.
+     */
     private boolean hasPresentViews() {
         return !isHalted() && loopFailure().isEmpty();
     }
@@ -126,7 +130,10 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return isLeader() && view.flag(PROPOSER + "storageFull");
     }
 
-    /** Returns whether an acceptor has told this leader that it has no room. */
+    /**
+     * Returns whether this leader knows the acceptor to be full, because the acceptor refused an accept for lack of
+     * room.
+     */
     boolean knowsAsFull(int acceptorId) {
         for (int i = 0; !view.text(PROPOSER + "acceptors/" + i + "/id").isEmpty(); i++) {
             if (view.number(PROPOSER + "acceptors/" + i + "/id", -1) == acceptorId) {
@@ -154,7 +161,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return status().equals("VOTING") && hasPresentViews();
     }
 
-    /** Returns why the acceptor does not vote, as the rest of a sentence that begins with its name. */
+    /** Returns why the acceptor does not vote. The text completes a sentence that begins with the acceptor's name. */
     public String whyNoVotes() {
         if (!hasPresentViews()) {
             return isHalted() ? HALTED : "failed: " + loopFailure();
@@ -165,12 +172,15 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return inWords(status()) + ": " + view.text(ACCEPTOR + "reason");
     }
 
-    /** Returns whether the acceptor waits until all acceptors know each other. */
+    /** Returns whether the acceptor is still forming the log, and so waits until all acceptors know each other. */
     public boolean isForming() {
         return status().equals("FORMING");
     }
 
-    /** Returns whether the acceptor is out and has not begun to rejoin, so that it votes only if an operator acts. */
+    /**
+     * Returns whether the acceptor has the status OUT and has not begun to rejoin. It will not vote unless an operator
+     * acts.
+     */
     public boolean staysOut() {
         return isOutAt("NONE");
     }
@@ -180,7 +190,10 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return status().equals("REJOINING") || isOutAt("ASKING");
     }
 
-    /** Returns whether the acceptor is out, and either names a remedy for its store or is at this stage of a rejoin. */
+    /**
+     * Returns whether the acceptor has the status OUT, and either names a remedy that an operator can apply or is at
+     * the given stage of a rejoin.
+     */
     private boolean isOutAt(String stage) {
         return status().equals("OUT") && (!view.text(ACCEPTOR + "rejoin/remedy").equals("NONE")
                 || view.text(ACCEPTOR + "rejoin/stage").equals(stage));
@@ -195,7 +208,10 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return view.flag(ACCEPTOR + "diskNearlyFull");
     }
 
-    /** Returns the pointer to a field of the learner, which for a client is the learner inside it. */
+    /**
+     * Returns the JSON pointer to a field of the service's learner. For a client, that is the learner inside the
+     * client.
+     */
     private String learner(String field) {
         return (type == NodeType.CLIENT ? "/roles/client/learner/" : "/roles/learner/") + field;
     }
@@ -205,34 +221,51 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return view.text(learner("detail"));
     }
 
-    /** Returns why the learner takes no instances from acceptors; empty if it takes them, or if the service reports no state. */
+    /**
+     * Returns why the learner takes no instances from the acceptors; empty if the learner does take instances, or if
+     * the service reports no learner state.
+     */
     String whyStopped() {
         String state = view.text(learner("state"));
         return state.isEmpty() || LEARNER_RUNS.contains(state) ? "" : inWords(state) + ": " + learnerDetail();
     }
 
-    /** Returns whether the learner has stopped for good. A learner that takes the log from another one has not. */
+    /**
+     * Returns whether the learner has stopped for good. A learner that is catching up from another learner has not
+     * stopped.
+     */
     boolean hasStopped() {
         return !whyStopped().isEmpty() && !view.text(learner("state")).equals("CATCHING_UP");
     }
 
-    /** Returns whether the service is a client that has deregistered because it was idle. The state of its learner is then stale. */
+    /**
+     * Returns whether the service is a client that has deregistered because it was idle. The state of its learner is
+     * then stale.
+     */
     public boolean isAway() {
         return view.flag("/roles/client/away");
     }
 
-    /** Returns the last instance that the learner has delivered; -1 without a learner that follows the log. */
+    /**
+     * Returns the last instance that the learner has delivered; -1 if the service has no learner that follows the log.
+     */
     public long delivered() {
         return isAway() ? -1 : view.number(learner("delivered"), -1);
     }
 
-    /** Returns the highest instance that any role of the service knows to be decided; 0 if it names none. */
+    /**
+     * Returns the highest instance that any role of the service knows to be decided; 0 if no role reports such an
+     * instance.
+     */
     long highestDecided() {
         return LongStream.of(view.number(ACCEPTOR + "watermark", 0), view.number(PROPOSER + "watermark", 0),
                 view.number("/roles/learner/known", 0), delivered()).max().orElseThrow();
     }
 
-    /** Returns a sentence, without its full stop, about a consumer that is far behind or near the end of this learner's retention; empty if none is. */
+    /**
+     * Describes a consumer that is far behind, or whose position this learner's retention has dropped or will soon
+     * drop. The result is a sentence without its full stop; empty if there is no such consumer.
+     */
     String lateConsumer() {
         for (int i = 0; !view.text("/log/consumers/" + i + "/name").isEmpty(); i++) {
             String at = "/log/consumers/" + i + "/";
@@ -251,8 +284,8 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
     }
 
     /**
-     * Returns a consumer's name in quotes, with control characters replaced so that they cannot affect a terminal. Only a client that
-     * ignores the rules for names can create a name with such characters.
+     * Returns a consumer's name in quotes, with control characters replaced so that they cannot affect a terminal. Only
+     * a client that ignores the rules for names can create a name with such characters.
      */
     public static String quoted(String consumer) {
         return "'" + consumer.replaceAll("\\p{Cc}", "?") + "'";

@@ -1,8 +1,8 @@
 package io.synod.health;
 
 /**
- * A service's answer to {@code GET /actuator/paxos}. The caller supplies the JSON parser, because this module has none. A service of
- * an earlier build lacks some fields, so a missing field is not an error.
+ * A service's answer to {@code GET /actuator/paxos}. The caller supplies the JSON parser, because this module has none.
+ * A service of an earlier build lacks some fields, so a missing field is not an error.
  */
 @FunctionalInterface
 public interface ServiceView {
@@ -11,13 +11,13 @@ public interface ServiceView {
     ServiceView NONE = pointer -> "";
 
     /**
-     * Returns a string, number or boolean as text; empty if the view has none at that place.
+     * Returns the string, number or boolean at a JSON pointer as text; empty if the view has no such value there.
      *
-     * @param pointer the place as a JSON pointer (RFC 6901), such as {@code /roles/acceptor/status}
+     * @param pointer a JSON pointer (RFC 6901), such as {@code /roles/acceptor/status}
      */
     String text(String pointer);
 
-    /** Returns a whole number; {@code otherwise} if the view has none at that place. */
+    /** Returns the whole number at a JSON pointer; {@code otherwise} if the view has no whole number there. */
     default long number(String pointer, long otherwise) {
         try {
             return Long.parseLong(text(pointer));
@@ -26,7 +26,7 @@ public interface ServiceView {
         }
     }
 
-    /** Returns whether the view has {@code true} at that place. */
+    /** Returns whether the value at a JSON pointer is {@code true}. */
     default boolean flag(String pointer) {
         return text(pointer).equals("true");
     }

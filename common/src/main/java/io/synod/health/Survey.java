@@ -22,22 +22,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks services over HTTP for their views and whether they are ready. All services are asked in parallel, so that several silent
- * services cost no more time than one. Thread-safe.
+ * Asks services over HTTP for their state ({@code /actuator/paxos}) and their readiness. All services are asked in
+ * parallel, so that several silent services cost no more time than a single one. Thread-safe.
  *
- * @param <V> the JSON tree of the caller's parser
+ * @param <V> the type of the JSON tree that the caller's parser returns
  */
 public final class Survey<V> {
 
     private static final String LATE = "does not answer in time";
 
     /**
-     * What one service answered.
+     * The answer of one service.
      *
      * @param <V> the type of the view
      * @param view its answer to {@code GET /actuator/paxos}; null if it gave none
-     * @param problem why there is no view, as the rest of a sentence that begins with the service's name; else null
-     * @param status the HTTP status of that call; 0 if there was none
+     * @param problem why there is no view, as the rest of a sentence that begins with the service's name; null if there
+     *     is a view
+     * @param status the HTTP status of the request for the view; 0 if no usable response arrived
      * @param ready whether its readiness probe is up
      * @param nanos when it answered, by {@link System#nanoTime}
      */
@@ -58,8 +59,9 @@ public final class Survey<V> {
     /**
      * Creates a survey.
      *
-     * @param tokenSetting the name of the setting for the token file, which is reported if that file cannot be read
-     * @param wait how long a service may be silent; a survey ends after three times as long in any case
+     * @param tokenSetting the name of the setting for the token file; the answer names this setting if the file cannot
+     *     be read
+     * @param wait how long a service may be silent; the whole survey takes at most three times as long
      * @param bytesMax the size limit of an answer, in bytes
      * @param parser parses JSON, and throws an unchecked exception for any other input
      */
@@ -110,7 +112,10 @@ public final class Survey<V> {
         return new Answer<>(view.view(), view.problem(), view.status(), ready, view.nanos());
     }
 
-    /** Sends a GET request. It avoids {@code HttpClient}, because creating one would take a large part of a short command's time. */
+    /**
+     * Sends a GET request. It avoids {@code HttpClient}, because creating that client would take a large part of the
+     * running time of a short command.
+     */
     private Answer<byte[]> get(PeerAddress service, String path) {
         try {
             HttpURLConnection connection =

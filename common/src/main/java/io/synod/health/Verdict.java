@@ -11,9 +11,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The health of a cluster in words: its worst problem, if it has any, and what to do about it.
+ * Describes the health of a cluster in words. A verdict names the worst problem, if there is any, and says what to do
+ * about it.
  *
- * @param level how bad it is
+ * @param level how serious the problem is
  * @param title the finding in a few words, with a full stop
  * @param text sentences that name the services concerned
  */
@@ -23,13 +24,13 @@ public record Verdict(Level level, String title, String text) {
     public enum Level {
         GOOD, WARN, BAD;
 
-        /** Returns the name in lower case, as JSON has it. */
+        /** Returns the name in lower case, as it appears in JSON. */
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** A leader at which more values wait than this is overloaded. */
+    /** A leader counts as overloaded if more than this many values wait in its queue. */
     private static final int QUEUED_VALUES_MAX = 5_000;
 
     @Override
@@ -40,7 +41,8 @@ public record Verdict(Level level, String title, String text) {
     /**
      * Judges a cluster. The verdict depends on the arguments alone, so any thread may call this method.
      *
-     * @param before an earlier report, from which on refused submissions are counted; null if there is no recent report
+     * @param before an earlier report, used to count the submissions that were refused since then; null if there is no
+     *     recent report
      */
     public static Verdict of(ClusterReport now, @Nullable ClusterReport before) {
         ServiceReport leader = now.leader();
@@ -146,7 +148,7 @@ public record Verdict(Level level, String title, String text) {
                 : number(leader.queuedValues()) + " values wait at " + leader.name() + "; latency grows.";
     }
 
-    /** Says what a service fails to do although the cluster works; empty if it does everything. */
+    /** Describes a service's problem in a cluster that works as a whole; empty if the service has no problem. */
     private static String shortcoming(ServiceReport service, ServiceReport leader) {
         if (service.absence() != null) {
             return absence(service);
@@ -157,7 +159,10 @@ public record Verdict(Level level, String title, String text) {
         return isFull(service, leader) ? "has no room for new instances" : service.ready() ? "" : "is not ready";
     }
 
-    /** Names the commands that help services which are down or out, each after a space; empty if no command helps. */
+    /**
+     * Returns advice on the commands that bring back stopped services and acceptors that do not vote. Each sentence
+     * begins with a space. The result is empty if no command helps.
+     */
     private static String advice(ClusterReport now) {
         String start = now.services().stream().anyMatch(service -> service.presence() == Presence.DOWN)
                 ? " ./synod up starts what is down."

@@ -1,7 +1,7 @@
 /**
- * Assesses the health of a cluster. A {@link io.synod.health.Survey} asks the services, a {@link io.synod.health.ServiceReport} reads
- * each answer, and the {@link io.synod.health.Verdict} sums the reports up. The command {@code status} and the console both use these
- * classes, so they give the same assessment.
+ * Assesses the health of a cluster. A {@link io.synod.health.Survey} asks the services, a
+ * {@link io.synod.health.ServiceReport} reads each answer, and the {@link io.synod.health.Verdict} summarizes the
+ * reports. The command {@code status} and the console both use these classes, so they give the same assessment.
  */
 @NullMarked
 package io.synod.health;

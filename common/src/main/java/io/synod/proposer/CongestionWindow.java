@@ -1,9 +1,9 @@
 package io.synod.proposer;
 
 /**
- * Limits how many bytes may be undecided, by additive increase and multiplicative decrease. While proposals wait for
- * the window, it grows by one batch for each full window of decided bytes. When an accept must be repeated, the window
- * shrinks by a third, at most once in a round trip.
+ * Limits how many bytes may be undecided, by additive increase and multiplicative decrease. While the window holds
+ * proposals back, it grows by one batch each time a full window of bytes is decided. When an accept must be repeated,
+ * the window shrinks by a third, at most once in a round trip.
  */
 final class CongestionWindow {
 
@@ -25,14 +25,14 @@ final class CongestionWindow {
     }
 
     /**
-     * Scales {@code instancesMax} by the ratio of the window to its largest size. The result is at least 8, but never
-     * above {@code instancesMax}.
+     * Returns how many instances may be undecided: {@code instancesMax}, scaled by the ratio of the present window to
+     * the largest window. The result is at least 8, but never above {@code instancesMax}.
      */
     int instances(int instancesMax) {
         return (int) Math.min(instancesMax, Math.max(8, instancesMax * bytes / bytesMax));
     }
 
-    /** Takes note of decided bytes; {@code limited} tells whether proposals waited for the window. */
+    /** Records that a batch was decided. The window grows only if it has held proposals back ({@code limited}). */
     void onDecided(int decidedBytes, boolean limited) {
         if (limited) {
             bytes = Math.min(bytesMax, bytes + Math.max(1, (long) stepBytes * decidedBytes / bytes));

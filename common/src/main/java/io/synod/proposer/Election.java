@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * heartbeats of leaders. These are only hints, and safety does not depend on them.
  *
  * <p>A proposer campaigns, after a random wait, once a phase-1 quorum of voting acceptors has not heard a leader for
- * the leader timeout. If an acceptor's promise rises meanwhile, there is another candidate, which is given the leader
- * timeout to finish. Each preemption doubles the range of the random wait, up to a limit, so that competing proposers
- * settle on one leader (L1).
+ * the leader timeout. If an acceptor's promise rises during that wait, another proposer is campaigning, and this
+ * proposer gives it one leader timeout to finish. Each preemption doubles the range of the random wait, up to a limit,
+ * so that competing proposers settle on one leader (L1).
  */
 final class Election {
 
@@ -128,7 +128,7 @@ final class Election {
         return received.beacon.status() == AcceptorBeacon.Status.VOTING && received.beacon.logId().isKnown();
     }
 
-    /** Takes note of another proposer's heartbeat. */
+    /** Records another proposer's heartbeat. */
     void onHeartbeat(Ballot ballot, long nowNanos) {
         onBallot(ballot);
         if (ballot.compareTo(leader) >= 0 || !Time.within(leaderHeardNanos, nowNanos, timeoutNanos)) {
@@ -175,12 +175,12 @@ final class Election {
         return isVoting(received) && received.beacon.logId().equals(logId);
     }
 
-    /** Returns whether there is a ballot above all that were seen. */
+    /** Returns whether a higher ballot can still be drawn, which is so until a ballot has reached the maximum round. */
     boolean hasRoundsLeft() {
         return highestSeen.round() < ProtocolLimits.ROUND_MAX;
     }
 
-    /** Returns a ballot above all that were seen. */
+    /** Returns a new ballot that is above all ballots seen so far. */
     Ballot nextBallot() {
         campaignNanos = Time.NO_DEADLINE;
         Ballot drawn = new Ballot(highestSeen.round() + 1, settings.id(), incarnation);
@@ -202,10 +202,10 @@ final class Election {
     }
 
     /**
-     * Returns whether the leader at ballot {@code own} still has a quorum. It has one if, at some time within the
-     * leader timeout, the beacons of a phase-2 quorum said that they had heard this leader within the leader timeout.
-     * Without such a quorum the leader can decide nothing. With it, no other proposer can find a phase-1 quorum that
-     * hears no leader.
+     * Returns whether the leader with the ballot {@code own} is still supported. An acceptor supports the leader while
+     * its beacons say that it has recently heard this leader. The result is true if a phase-2 quorum supported the
+     * leader at some time within the last leader timeout. Without such a quorum the leader can decide nothing. With
+     * such a quorum, no other proposer can find a phase-1 quorum that hears no leader.
      */
     boolean isSupported(Ballot own, long nowNanos) {
         int hearing = 0;
@@ -227,7 +227,10 @@ final class Election {
         return Time.within(supportedNanos, nowNanos, timeoutNanos);
     }
 
-    /** Returns the id of the other proposer that leads, as far as heartbeats and beacons tell. */
+    /**
+     * Returns the id of the other proposer that leads according to heartbeats and beacons; {@link LeaderHint#NOBODY} if
+     * there is none.
+     */
     int otherLeaderId(long nowNanos) {
         Ballot known = Time.within(leaderHeardNanos, nowNanos, timeoutNanos) ? leader : Ballot.NONE;
         for (Received received : newest) {
@@ -273,8 +276,8 @@ final class Election {
     }
 
     /**
-     * Returns whether an acceptor's newest beacon names the log that this proposer knows. Most messages do not name
-     * their log, so whatever any other acceptor says about instances must be taken to be about another log.
+     * Returns whether an acceptor's newest beacon names this proposer's log. Most messages do not name their log. So if
+     * the result is false, the caller must assume that the acceptor's messages are about another log.
      */
     boolean isOfLog(int acceptor) {
         Received received = newest[acceptor];
@@ -296,14 +299,14 @@ final class Election {
         return received == null ? null : received.beacon;
     }
 
-    /** When an acceptor's newest beacon came; {@link Time#NEVER} without one. */
+    /** When an acceptor's newest beacon arrived; {@link Time#NEVER} if no beacon has arrived. */
     long heardNanos(int acceptor) {
         Received received = newest[acceptor];
         return received == null ? Time.NEVER : received.nanos;
     }
 
     /**
-     * Returns whether no beacon of an acceptor came within the leader timeout, so that its last beacon is out of date.
+     * Returns whether an acceptor has sent no beacon within the leader timeout. Its last beacon is then out of date.
      */
     boolean isSilent(int acceptor, long nowNanos) {
         return !Time.within(heardNanos(acceptor), nowNanos, timeoutNanos);

@@ -8,8 +8,9 @@ import io.synod.protocol.message.Repropose;
 import io.synod.role.Effects;
 
 /**
- * Proposes instances of the previous membership again, among that membership's acceptors, for learners that cannot see
- * their decision. This is needed until all those instances are trimmed.
+ * Helps learners that cannot see the decision of an instance from before the last change of members. It proposes such
+ * instances again to the acceptors of the previous membership. This is needed until all instances of that membership
+ * are trimmed.
  */
 final class FormerMembers {
 
@@ -22,7 +23,7 @@ final class FormerMembers {
     private long trimmed;
 
     /**
-     * @param memberships the memberships, of which the newest is the present one and {@code before} is the previous one
+     * @param memberships the known memberships, whose newest membership must be in effect
      */
     FormerMembers(ProposerSettings present, ProposerRules rules, Memberships memberships, Membership before) {
         this.settings = present.withMembers(before.layout(), before.quorums());
@@ -32,7 +33,7 @@ final class FormerMembers {
         this.reproposals = new Reproposals(settings, rules);
     }
 
-    /** Whether these members decided an instance. */
+    /** Whether an instance lies in the range that the former members decided. */
     boolean decided(long instance) {
         return instance >= first && instance <= last;
     }

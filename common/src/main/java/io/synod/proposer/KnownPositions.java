@@ -16,19 +16,22 @@ final class KnownPositions {
         this.trimPoints = new long[acceptors];
     }
 
-    /** The highest instance up to which all are known to be decided. */
+    /** The highest instance up to which all instances are known to be decided. */
     long watermark() {
         return watermark;
     }
 
-    /** Records a watermark. The highest possible instance is ignored, because nothing could be proposed above it. */
+    /**
+     * Records a watermark. A watermark at the highest possible instance is ignored, because nothing could be proposed
+     * above it.
+     */
     void noteWatermark(long named) {
         if (named < ProtocolLimits.INSTANCE_MAX) {
             watermark = Math.max(watermark, named);
         }
     }
 
-    /** Takes note of an acceptor's trim point; returns whether it has risen. */
+    /** Records an acceptor's trim point, and returns whether the trim point has risen. */
     boolean noteTrimPoint(int acceptor, long named) {
         boolean risen = named > trimPoints[acceptor];
         trimPoints[acceptor] = Math.max(trimPoints[acceptor], named);

@@ -24,9 +24,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does the work of a leader. It first proposes again, in order, what phase 1 reported, and then proposes what clients
- * submit. It keeps each proposal in flight until it is decided, and sends heartbeats. One object serves successive
- * leaderships of a proposer.
+ * Does the work of a leader. The leader first proposes again, in order, the batches that phase 1 reported, and then
+ * proposes the values that clients submit. It keeps each proposal in flight until the proposal is decided, and sends
+ * heartbeats. The object is reused each time the proposer is elected.
  */
 final class Leadership {
 
@@ -48,8 +48,8 @@ final class Leadership {
     private long fillThrough;
     /**
      * Instances up to this one are filled with no-ops before any waiting value is proposed, so that new members take
-     * over soon. Full acceptors accept nothing else in these instances, and it may take the new members to free their
-     * room (rule M25).
+     * over soon. Acceptors that are full accept only no-ops in these instances, and they may be unable to trim until
+     * the new members have taken over (rule M25).
      */
     private long fillFirst;
     private long announcedWatermark;
@@ -117,7 +117,10 @@ final class Leadership {
         return List.copyOf(nodes);
     }
 
-    /** Begins a leadership. Its first proposal is in the instance after the floor of the phase 1 that it won. */
+    /**
+     * Begins a leadership after a successful phase 1. The first proposal goes into the lowest instance that is not
+     * known to be decided.
+     */
     void begin(PhaseOne won) {
         ballot = won.ballot();
         firstOwn = won.floor() + 1;
@@ -172,16 +175,16 @@ final class Leadership {
     }
 
     /**
-     * Passes a promise page to the reproposals, which may have extended phase 1. The leadership's own phase 1 has
-     * already processed the page.
+     * Passes a promise page to the reproposals, which run a phase 1 of their own for older instances. The caller has
+     * already given the page to the phase 1 that elected this leader.
      */
     void onPage(int acceptor, PromisePage page, long nowNanos) {
         reproposals.onPage(acceptor, page, nowNanos);
     }
 
     /**
-     * Returns the reproposer for the previous membership; null unless the present members are the newest and have
-     * predecessors.
+     * Returns the object that proposes instances of the previous membership again; null if there is no previous
+     * membership, or if the newest membership is not in effect yet.
      */
     @Nullable
     FormerMembers former() {
@@ -193,8 +196,8 @@ final class Leadership {
      * (rule S4).
      */
     void onTrimmed(PhaseOne phaseOne, long trimPoint) {
-        // Another leader may have decided something else in these instances. The node that trimmed them knows which
-        // membership resulted.
+        // Forget the changes of members that were proposed in these instances, because another leader may have decided
+        // something else there. The node that trimmed the instances knows the resulting membership.
         changes.headMap(trimPoint, true).clear();
         pipeline.onTrimmed(trimPoint);
         phaseOne.raiseFloor(pipeline.next() - 1);
@@ -202,7 +205,8 @@ final class Leadership {
 
     /**
      * Records the highest instance that an acceptor has accepted, so that the leader fills the log with no-ops up to
-     * it. The instance may come from an earlier leader and be missing from all promises (rule M14).
+     * that instance. An earlier leader may have proposed there, although no promise to this leader reported it
+     * (rule M14).
      */
     void onAcceptedThrough(long instance) {
         if (instance < ProtocolLimits.INSTANCE_MAX) {
@@ -224,9 +228,9 @@ final class Leadership {
     }
 
     /**
-     * Proposes, repeats what is lost, and sends heartbeats.
+     * Proposes batches, repeats lost messages, and sends a heartbeat if one is due.
      *
-     * @param watermark the highest instance up to which all are known to be decided
+     * @param watermark the highest instance up to which all instances are known to be decided
      */
     void onRound(LogId logId, PhaseOne phaseOne, long watermark, long nowNanos, Effects out) {
         if (!recovered) {
@@ -248,7 +252,10 @@ final class Leadership {
         }
     }
 
-    /** When the next heartbeat is due: soon, if the last decision of a burst is not announced yet. */
+    /**
+     * Returns when the next heartbeat is due. It is due early if nothing is in flight and no heartbeat has announced
+     * the latest decision yet.
+     */
     private long nextHeartbeatNanos(long watermark) {
         if (heartbeatNanos == Time.NEVER) {
             return Time.NEVER;
@@ -258,7 +265,7 @@ final class Leadership {
         return heartbeatNanos + (tail ? interval / 10 : interval);
     }
 
-    /** Proposes again, in order, what phase 1 reported, and no-ops in the gaps between (rule S4). */
+    /** Proposes again, in order, the batches that phase 1 reported, and fills the gaps with no-ops (rule S4). */
     private void recover(PhaseOne phaseOne, long nowNanos, Effects out) {
         while (!phaseOne.isExhausted()) {
             long instance = pipeline.next();
@@ -328,7 +335,7 @@ final class Leadership {
         return Math.min(nextHeartbeatNanos(watermark), work);
     }
 
-    /** Returns whether it still proposes again what phase 1 reported. */
+    /** Returns whether the leader is still proposing again the batches that phase 1 reported. */
     boolean isRecovering() {
         return !recovered;
     }

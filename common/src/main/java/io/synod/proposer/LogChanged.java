@@ -6,7 +6,7 @@ import io.synod.role.Output;
 /**
  * Reports that a phase-1 quorum of acceptors names a different log than the proposer knew. This deserves a warning.
  *
- * @param from the log it knew
- * @param to the log it proposes in from now on
+ * @param from the proposer's former log
+ * @param to the log that the proposer uses from now on
  */
 public record LogChanged(LogId from, LogId to) implements Output {}

@@ -6,26 +6,31 @@ import io.synod.protocol.entry.LogEntry;
 import java.util.Arrays;
 
 /**
- * Derives the log's time from the acceptors' wall clocks (rule C1). The time runs with this process's monotonic clock. It moves
- * forward when a majority of the acceptors say that it is later, and back when a majority say that it is earlier. So it is the
- * median while all acceptors are heard, and no minority of wrong clocks moves it.
+ * Derives the log's time from the acceptors' wall clocks (rule C1). The log's time advances with this process's
+ * monotonic clock. It is corrected forward when a majority of the acceptors' clocks are ahead of it, and backward when
+ * a majority are behind it. So while all acceptors are heard, the log's time is the median of their clocks, and a
+ * minority of wrong clocks cannot move it.
  */
 final class LogClock {
 
-    /** A proposer that has no time yet takes one only when the clocks agree within this many milliseconds. */
+    /** The log's time is first set only when the acceptors' clocks agree within this many milliseconds. */
     private static final long AGREEMENT_MILLIS = 1_000;
 
-    /** How long a reading counts. */
+    /** For how long an acceptor's clock reading stays valid. */
     private static final long READING_NANOS = 2_000_000_000L;
 
     /**
-     * How long a reading is kept in preference to lower ones. A lower reading may only have been delayed on its way.
+     * For how long after a clock reading the lower readings of the same acceptor are ignored. A reading may be lower
+     * only because the network delayed it.
      */
     private static final long HIGHEST_NANOS = 500_000_000L;
 
     private static final long NANOS_A_MILLI = 1_000_000;
 
-    /** These arrays hold, by acceptor, how far its wall clock is ahead of this process's monotonic clock, and since when. */
+    /**
+     * By acceptor: how far its wall clock is ahead of this process's monotonic clock. The next array holds when that
+     * offset was measured.
+     */
     private final long[] offsetMillis = new long[Quorums.ACCEPTORS_MAX];
 
     private final long[] takenNanos = new long[Quorums.ACCEPTORS_MAX];
@@ -70,7 +75,10 @@ final class LogClock {
         }
     }
 
-    /** Returns the log's time in milliseconds since 1970; {@link LogEntry.Timestamp#NONE} until a majority has agreed on one. */
+    /**
+     * Returns the log's time in milliseconds since 1970; {@link LogEntry.Timestamp#NONE} until the clocks of a majority
+     * of the acceptors have agreed.
+     */
     long millis(long nowNanos) {
         return isKnown ? Math.max(1, ownOffsetMillis + Math.floorDiv(nowNanos, NANOS_A_MILLI))
                 : LogEntry.Timestamp.NONE;

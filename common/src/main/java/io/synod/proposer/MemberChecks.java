@@ -37,7 +37,8 @@ final class MemberChecks {
      */
     @Nullable
     RefusedException refusal(MembershipChange change, Membership present, Membership next, long nowNanos) {
-        // All checks run before any refusal is returned, so that one round of probes is enough.
+        // Each check also probes the nodes that it needs. So all checks run before any refusal is returned, and all
+        // nodes are probed at the same time.
         List<@Nullable RefusedException> refusals = new ArrayList<>();
         for (Place place : change.put()) {
             if (!present.nodes().contains(place.node()) || moves(place.node(), present, next)) {

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * The members of the cluster as a proposer knows them, and the progress of a change. Immutable.
  *
  * @param members the newest members
- * @param start the first instance that they decide
+ * @param start the first instance that these members decide
  * @param leads whether this proposer leads, so that it can be asked for a change
- * @param leaderId the id of the proposer that leads as far as it knows, or -1
+ * @param leaderId the id of the leader as far as this proposer knows, or -1
  * @param waitsFor what must happen before another change can be made, and before the leaving nodes may be switched off;
  *     null for nothing
  * @param leaving the nodes that the newest change removed

@@ -19,8 +19,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a new membership can be proposed, from the acceptors' beacons and from {@link MemberChecks}
- * (rules M9, M10).
+ * Decides whether a new membership can be proposed. The decision rests on the acceptors' beacons and on
+ * {@link MemberChecks} (rules M9, M10).
  */
 final class MembershipChanges {
 
@@ -55,7 +55,7 @@ final class MembershipChanges {
                 waitsFor(all, decides, leadership), List.copyOf(leaving));
     }
 
-    /** Why no other change can be made yet; null if one can. */
+    /** Returns why the next change of members cannot begin yet; null if it can begin. */
     private @Nullable String waitsFor(Memberships all, boolean decides, @Nullable Leadership leadership) {
         if (all.number() == 0) {
             return "no log is formed yet";
@@ -83,8 +83,8 @@ final class MembershipChanges {
     /**
      * Checks a change, and returns the membership that results from it.
      *
-     * @param promised returns, for an acceptor id, the latest store that the promises of this leadership have named
-     * @throws MembershipChange.RefusedException if it cannot be proposed now
+     * @param promised gives an acceptor's latest storage id, as named in the promises to this leader
+     * @throws MembershipChange.RefusedException if the change cannot be proposed now
      */
     Membership check(MembershipChange change, MembersView view, IntFunction<StorageId> promised, long nowNanos)
             throws MembershipChange.RefusedException {
@@ -110,7 +110,8 @@ final class MembershipChanges {
             throw refusal;
         }
         for (Member acceptor : view.members().acceptors()) {
-            // Leaving acceptors are checked too: they count in the former instances until those are trimmed.
+            // Acceptors that leave are checked too, because their votes count in the instances before the change until
+            // those instances are trimmed.
             if (!election.isSilent(acceptor.id(), nowNanos)) {
                 requireNoEarlierRejoin(acceptor);
             }
@@ -149,9 +150,9 @@ final class MembershipChanges {
     }
 
     /**
-     * Refuses a change while an acceptor is in the middle of a rejoin of an earlier version. Earlier versions rejoin by
-     * a protocol of their own, under a storage id of a later generation. A leader of such a version would complete the
-     * rejoin among the wrong members, and fork the log.
+     * Refuses a change while an acceptor is in the middle of a rejoin that an earlier version of Synod began. Earlier
+     * versions rejoin by a protocol of their own, under a storage id of a later generation. After a change, a leader of
+     * such a version would complete the rejoin among the wrong members, and fork the log.
      */
     private void requireNoEarlierRejoin(Member acceptor) throws MembershipChange.RefusedException {
         AcceptorBeacon beacon = election.beaconOf(acceptor.id());
@@ -163,7 +164,10 @@ final class MembershipChanges {
         }
     }
 
-    /** Whether an acceptor will vote: its store is heard, and if it is a member already, it does not stay out. */
+    /**
+     * Whether an acceptor will vote after the change. Its recent beacons must name the expected store. If that store is
+     * a member already, its status must not be OUT.
+     */
     private boolean isReady(Member acceptor, Membership present, long nowNanos) {
         AcceptorBeacon beacon = election.beaconOf(acceptor.id());
         return beacon != null && acceptor.storageId().equals(election.storeOf(acceptor.id(), nowNanos))

@@ -3,9 +3,9 @@ package io.synod.proposer;
 import java.util.Arrays;
 
 /**
- * The numbers of one session's values that the leader has taken, as disjoint half-open ranges in rising order. When
- * there are too many ranges, the lowest is forgotten. So a taken number may be reported as free, but a free number is
- * never reported as taken.
+ * Holds the numbers of one session's values that the leader has taken into its queue, as disjoint half-open ranges in
+ * rising order. A number outside these ranges is free. When there are too many ranges, the lowest range is forgotten.
+ * So a taken number may be reported as free, but a free number is never reported as taken.
  */
 final class NumberRanges {
 

@@ -17,15 +17,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs phase 1 of one ballot over a range of instances (Lamport, Paxos Made Simple, 2.2; rule S4). It asks each
- * acceptor for the pages of its promise. It then knows which instances the pages of a phase-1 quorum cover, and which
- * values were reported in them. The leader consumes instances in rising order, and {@link #floor} is the last instance
- * that was consumed or is known to be decided.
+ * Runs phase 1 of one ballot over a range of instances (Lamport, Paxos Made Simple, 2.2; rule S4). Each acceptor sends
+ * its promise in pages, and each page reports the accepted values of some consecutive instances. This class requests
+ * the pages, and tracks which instances a phase-1 quorum has covered and which values were reported in them. The leader
+ * proposes in these instances in rising order. {@link #floor} is the last instance that the leader has dealt with or
+ * knows to be decided.
  *
  * <p>Pages are requested only a bounded distance above the floor, so that a long range is recovered in bounded memory.
- * All reports are merged as they arrive, even those of acceptors that do not count towards the quorum. That is safe
- * because each report names a proposal that was really made, so the highest ballot among more reports is as good as the
- * highest among a quorum's.
+ * All reported values are merged as they arrive, even from acceptors that do not count towards the quorum. That is
+ * safe: each reported value was really proposed, so the highest ballot among more acceptors is as good as the highest
+ * ballot within a quorum.
  */
 final class PhaseOne {
 
@@ -42,10 +43,13 @@ final class PhaseOne {
                 : page.withStorageIds(page.storageIds().subList(0, acceptors));
     }
 
-    /** How far ahead of the floor pages are asked for, in instances. */
+    /** Pages are requested for up to this many instances above {@link #floor}. */
     static final int LOOKAHEAD_INSTANCES = 8_192;
 
-    /** Once the reported batches in memory reach this many bytes, no pages are requested ahead of the floor. */
+    /**
+     * Once the reported batches in memory reach this many bytes, a page is requested only if the next instance needs
+     * it.
+     */
     static final int REPORTED_BYTES_MAX = 16 << 20;
 
     private static final long FIRST_RETRY_NANOS = 20_000_000;
@@ -57,7 +61,7 @@ final class PhaseOne {
     private final long last;
     private final long retryNanosMax;
 
-    /** By acceptor: the last instance up to which its pages cover all instances above the floor; 0 without a page. */
+    /** By acceptor: the instance up to which its pages have arrived without a gap; 0 before its first page. */
     private final long[] coverage;
 
     /** By acceptor: the storage ids that its pages name; null without a page. */
@@ -66,7 +70,10 @@ final class PhaseOne {
     private final long[] dueNanos;
     private final long[] waitNanos;
 
-    /** By acceptor: the first instance of the page last asked for, when that was, and how long an answer took. */
+    /**
+     * By acceptor: the first instance of the page that was requested last. The next two arrays hold when that request
+     * was sent, and how long the last answer took.
+     */
     private final long[] askedFrom;
 
     private final long[] askedNanos;
@@ -111,15 +118,17 @@ final class PhaseOne {
         return new PhaseOne(settings, rules, ballot, logId, from, extensionLast, nowNanos);
     }
 
-    /** Begins phase 1 at the same ballot among the acceptors of another membership, for instances that they decided. */
+    /**
+     * Begins phase 1 at the same ballot among the acceptors of another membership, for instances of that membership.
+     */
     PhaseOne among(ProposerSettings members, long from, long memberLast, long nowNanos) {
         return new PhaseOne(members, rules, ballot, logId, from, memberLast, nowNanos);
     }
 
     /**
-     * Returns whether a correct acceptor can have sent this page, by checks that the decoder does not make. The page
-     * must have a storage id for each acceptor and no entry above the page's ballot. Its trim point must leave an
-     * instance to propose in.
+     * Returns whether a correct acceptor can have sent this page. These checks add to those of the decoder. The page
+     * must have a storage id for each acceptor, no entry may have a ballot above the page's ballot, and the trim point
+     * must be below the highest possible instance.
      */
     boolean isPlausible(PromisePage page) {
         boolean plausible = page.storageIds().size() == coverage.length
@@ -131,8 +140,8 @@ final class PhaseOne {
     }
 
     /**
-     * Takes a plausible page. Returns whether the page belongs to this ballot and log, and comes from the acceptor's
-     * newest store.
+     * Handles a page that has passed {@link #isPlausible}. Returns whether the page belongs to this ballot and log, and
+     * comes from the acceptor's newest store.
      */
     boolean onPage(int acceptor, PromisePage page, long nowNanos) {
         if (!page.ballot().equals(ballot) || !page.logId().equals(logId)
@@ -235,7 +244,10 @@ final class PhaseOne {
         return counted[counted.length - settings.quorums().phase1()];
     }
 
-    /** Returns the store of the latest generation that any page has named for an acceptor; unknown for none. */
+    /**
+     * Returns the storage id with the highest generation that any page has named for an acceptor;
+     * {@link StorageId#UNKNOWN} if no page has named one.
+     */
     StorageId latestStoreOf(int acceptor) {
         StorageId latest = StorageId.UNKNOWN;
         for (StorageId[] named : storageIds) {
@@ -250,25 +262,28 @@ final class PhaseOne {
         return ballot;
     }
 
-    /** Nothing at or below this instance is proposed any more. */
+    /** The last instance that the leader has dealt with or knows to be decided. Proposals go only above it. */
     long floor() {
         return floor;
     }
 
-    /** Returns whether pages that cover {@code instance} came from a phase-1 quorum. */
+    /** Returns whether {@code instance} is above {@link #floor} and the pages of a phase-1 quorum cover it. */
     boolean covers(long instance) {
         return instance > floor && instance <= coveredThrough;
     }
 
     /**
-     * Returns whether a quorum covers all instances and every reported value has been consumed. The leader may then
-     * propose its own values.
+     * Returns whether the pages of a quorum cover all instances, and no reported value is left to propose again. The
+     * leader may then propose its own values.
      */
     boolean isExhausted() {
         return coveredThrough == PromisePage.NOTHING_ABOVE && reported.isEmpty();
     }
 
-    /** Returns the report of the highest ballot for a covered instance, or null if there is none. */
+    /**
+     * Returns the value that was reported with the highest ballot in an instance; null if no value was reported. The
+     * pages of a quorum must cover the instance.
+     */
     @Nullable
     AcceptedEntry reportedIn(long instance) {
         checkMayPropose(instance);
@@ -288,8 +303,8 @@ final class PhaseOne {
     }
 
     /**
-     * Raises the floor to {@code instance}, and drops the reports up to it. Those instances were consumed, or are known
-     * to be decided.
+     * Raises {@link #floor} to {@code instance}, and drops the reported values up to that instance. The caller has
+     * dealt with those instances, or knows them to be decided.
      */
     void raiseFloor(long instance) {
         if (instance <= floor) {
@@ -301,7 +316,7 @@ final class PhaseOne {
         }
     }
 
-    /** Sends the prepares that are due: the first ones, those for further pages, and repeats for lost ones. */
+    /** Sends the prepares that are due. A prepare asks for an acceptor's first page, its next page, or a lost page. */
     void onRound(List<NodeId> acceptors, long nowNanos, Effects out) {
         for (int a = 0; a < coverage.length; a++) {
             if (wantsPage(a) && nowNanos >= dueNanos[a]) {

@@ -57,8 +57,8 @@ final class Pipeline {
     }
 
     /**
-     * Sets the links. If links are used, each controls congestion for its acceptor, and the window here only bounds
-     * memory.
+     * Sets the links. If links are used, each link controls congestion on the way to its acceptor, and the pipeline's
+     * window only bounds memory.
      */
     void useLinks(Links newLinks) {
         links = newLinks;
@@ -77,7 +77,7 @@ final class Pipeline {
         return bytes;
     }
 
-    /** Begins a leadership: the first instance that it proposes in is {@code first}. */
+    /** Begins a leadership whose first proposal goes into the instance {@code first}. */
     void begin(Ballot leadership, long first) {
         ballot = leadership;
         last = Long.MAX_VALUE;
@@ -89,7 +89,7 @@ final class Pipeline {
         last = instance;
     }
 
-    /** Ends a leadership: what is in flight is forgotten. */
+    /** Ends a leadership, and forgets the proposals in flight. */
     void end() {
         ballot = Ballot.NONE;
         restart(slots.next());
@@ -115,7 +115,7 @@ final class Pipeline {
 
     /**
      * Returns whether a batch of {@code bytes} may be proposed now. A batch that is not full ({@code complete} is
-     * false) waits for more values while enough instances are undecided.
+     * false) must wait for more values while at least {@code partialInstancesMax} instances are undecided.
      */
     boolean hasRoom(long bytes, boolean complete) {
         if (slots.next() > last) {
@@ -139,11 +139,11 @@ final class Pipeline {
     }
 
     /**
-     * Returns whether a new membership may be proposed now. It may be proposed even if the window is full, because full
-     * acceptors refuse the batches in flight until they have accepted the change (rule M25).
+     * Returns whether a new membership may be proposed now. A full window does not hold a membership back. Acceptors
+     * without room refuse the batches in flight, so the window might never open without the change (rule M25).
      *
-     * @param distance how many instances later the new members take over; no more instances than that may be undecided
-     *     (rule M2)
+     * @param distance how many instances after its decision the membership takes effect; at most this many instances
+     *     may be undecided (rule M2)
      */
     boolean hasRoomForMembers(int distance) {
         long inFlight = slots.next() - slots.base();
@@ -221,7 +221,10 @@ final class Pipeline {
         limited = false;
     }
 
-    /** Advances the base past decided instances, and the tail past instances that wait for no acceptor's answer. */
+    /**
+     * Advances the ring's base past the decided instances, and frees the oldest slots once no acceptor's answer is
+     * awaited for them.
+     */
     private void settle() {
         slots.raiseBase();
         while (slots.tail() < slots.base() && retransmission.isDone(slots.at(slots.tail()))) {
@@ -265,7 +268,7 @@ final class Pipeline {
         settle();
     }
 
-    /** Repeats what is lost. */
+    /** Repeats the accepts that seem to be lost. */
     void onRound(long nowNanos, Effects out) {
         retransmission.onRound(nowNanos, out);
     }
@@ -279,7 +282,7 @@ final class Pipeline {
         return slots.next();
     }
 
-    /** The highest instance up to which all are decided. */
+    /** The highest instance up to which all instances are decided. */
     long watermark() {
         return slots.base() - 1;
     }
@@ -292,7 +295,7 @@ final class Pipeline {
     /**
      * Returns whether so many acceptors have no room that nothing new can be decided.
      *
-     * @param awayBits the acceptors that will not vote for another reason
+     * @param awayBits the acceptors that are silent or do not vote in this log, as a bit set
      */
     boolean isStorageFull(int awayBits) {
         int full = retransmission.fullBits();

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * (rules M9, M22). Hearing a node does not show at which address it runs. So each address is sent a token of its own,
  * which only the node at that address can return.
  *
- * <p>Each query is answered from recent responses, and also causes the node to be probed in the next round. A caller
- * that wants a change must therefore keep asking for a while.
+ * <p>{@link #isAt} and {@link #reportOf} answer from recent responses, and also schedule a probe of the node for the
+ * next round of the event loop. So the first call finds no response yet, and the caller must keep asking for a while.
  */
 final class Probes {
 
-    /** For how many leader timeouts an answer counts. */
+    /** For how many leader timeouts the response to a probe stays valid. */
     private static final int FRESH_TIMEOUTS = 4;
 
     private static final class Probe {
@@ -54,7 +54,7 @@ final class Probes {
         return Time.within(probe(node, address).answeredNanos, nowNanos, freshNanos);
     }
 
-    /** Returns what a learner at an address has reported lately; null for nothing. */
+    /** Returns the recent report of the learner at an address; null if there is no recent report. */
     @Nullable
     Report reportOf(NodeId learner, String address, long nowNanos) {
         Probe probe = probe(learner, address);

@@ -46,16 +46,18 @@ import org.jspecify.annotations.Nullable;
  * <tr><th>from</th><th>to</th><th>when</th></tr>
  * <tr><td>FOLLOWER</td><td>CANDIDATE</td><td>a phase-1 quorum of acceptors hears no leader, and the random wait is
  *     over</td></tr>
- * <tr><td>CANDIDATE</td><td>LEADER</td><td>pages of a phase-1 quorum cover the next instance</td></tr>
- * <tr><td>CANDIDATE</td><td>FOLLOWER</td><td>preempted; a higher leader; another log; no quorum for too long</td></tr>
- * <tr><td>LEADER</td><td>FOLLOWER</td><td>preempted; a higher leader; another log; no quorum hears it</td></tr>
+ * <tr><td>CANDIDATE</td><td>LEADER</td><td>the promises of a phase-1 quorum cover the next instance</td></tr>
+ * <tr><td>CANDIDATE</td><td>FOLLOWER</td><td>the proposer is preempted, hears a leader with a higher ballot, changes to
+ *     another log, or finds no quorum in time</td></tr>
+ * <tr><td>LEADER</td><td>FOLLOWER</td><td>the proposer is preempted, hears a leader with a higher ballot, changes to
+ *     another log, or is not heard by a quorum</td></tr>
  * </table>
  *
- * No other transition is legal. A leader first proposes again what phase 1 reported, in order, and then what clients
- * submit. When it steps down, it forgets the proposals in flight, which may or may not be chosen. Only the clients know
- * which values are still undelivered, and they send those again. A bounded part of the values that were not proposed
- * yet is forwarded to the next leader as soon as one is known, and no answer is expected. If this proposer leads next,
- * it proposes those values itself.
+ * No other transition is legal. A leader first proposes again, in order, the batches that phase 1 reported, and then
+ * proposes the values that clients submit. When it steps down, it forgets the proposals in flight, which may or may not
+ * be chosen. Only the clients know which values are still undelivered, and they send those values again. The former
+ * leader forwards a bounded part of its queue to the next leader as soon as it knows that leader, and expects no
+ * answer. If it is elected again instead, it proposes the queued values itself.
  *
  * <p>A proposer that stops sends no message. Another proposer takes over when the acceptors notice the silence.
  */
@@ -88,7 +90,8 @@ public class Proposer implements Role {
 
     private @Nullable Memberships memberships;
     /**
-     * The membership that decides the next instance. The election, the pipeline and the leadership use only this one.
+     * The membership that decides the next instance. The election, the pipeline and the leadership use no other
+     * membership.
      */
     private @Nullable Membership members;
     /** The settings, with the layout and quorums of {@link #members}. */
@@ -107,7 +110,7 @@ public class Proposer implements Role {
     /**
      * @param settings the proposer's settings
      * @param incarnation the incarnation of its process, part of each of its ballots
-     * @param random source of the random waits that keep proposers apart
+     * @param random the source of the random waits that keep proposers from campaigning at the same time
      */
     public Proposer(ProposerSettings settings, long incarnation, RandomGenerator random) {
         this(settings, incarnation, random, new ProposerRules());
@@ -238,7 +241,10 @@ public class Proposer implements Role {
         }
     }
 
-    /** Returns the sender's id if it is an acceptor within the present members' range of ids, or else -1. */
+    /**
+     * Returns the sender's id if the sender is an acceptor whose id is not above the highest acceptor id of the present
+     * members, or else -1.
+     */
     private int acceptorId(Sender from) {
         int id = anyAcceptorId(from);
         return id < acceptors.size() ? id : -1;
@@ -252,8 +258,8 @@ public class Proposer implements Role {
     }
 
     /**
-     * Returns {@link #acceptorId} if the sender has named this log since it started, or else -1. The check is needed
-     * because most messages of acceptors do not name their log.
+     * Returns {@link #acceptorId} if a beacon of the sender's present incarnation has named this proposer's log, or
+     * else -1. The check is needed because most messages of acceptors do not name their log.
      */
     private int acceptorOfLog(Sender from) {
         int acceptor = acceptorId(from);
@@ -506,10 +512,11 @@ public class Proposer implements Role {
      * in which the change is decided.
      *
      * @param distance {@link Memberships#ALPHA}, or less in tests
-     * @return the number of the proposed membership. Once {@link #members} shows this number or a higher one, the
-     *     caller can tell whether its change was the one decided
-     * @throws MembershipChange.RefusedException if it cannot be proposed now; nothing has changed then. Nodes that must
-     *     be heard first are probed, so after a temporary refusal the caller should try again a round trip later
+     * @return the number of the proposed membership. Once {@link #members} shows this number or a higher number, the
+     *     caller can tell whether its own change or another change was decided
+     * @throws MembershipChange.RefusedException if the change cannot be proposed now; the members then stay as they
+     *     are. The call probes the nodes that the change needs, so after a temporary refusal the caller should try
+     *     again a round trip later
      */
     public int change(MembershipChange change, int distance, long nowNanos) throws MembershipChange.RefusedException {
         PhaseOne won = phaseOne;
@@ -519,14 +526,17 @@ public class Proposer implements Role {
         return next.number();
     }
 
-    /** Forgets which nodes have answered. To be called when a change is given up, and datagrams go to the former addresses again. */
+    /**
+     * Forgets which nodes have answered probes. Call this when a change of members is given up, because datagrams then
+     * go to the former addresses again.
+     */
     public void forgetProbes() {
         probes.forget();
     }
 
     /**
-     * Returns those acceptors among {@code places} that are to move to a new address, but whose stores are still heard.
-     * They have not moved yet, so the cluster would lose them if the change were made now.
+     * Returns the acceptors that {@code places} would move to a new address, but that are still heard at their old
+     * address. The cluster would lose these acceptors if the change were made now.
      */
     public List<NodeId> notMoved(List<MembershipChange.Place> places, long nowNanos) {
         return changes.notMoved(places, members(nowNanos).members(), nowNanos);

@@ -7,23 +7,26 @@ import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import org.jspecify.annotations.Nullable;
 
-/** The decisions that the safety of a proposer rests on, one method each, so that a test can break each on purpose. */
+/**
+ * The decisions on which the safety of a proposer depends. Each decision is a method, so that a test can override it
+ * with a wrong one.
+ */
 class ProposerRules {
 
     /**
-     * Returns whether a new report of an instance replaces the known one. The report with the higher ballot wins
-     * (rule S4).
+     * Returns whether a value that a promise reports replaces the value reported earlier for the same instance. The
+     * value with the higher ballot wins (rule S4).
      */
     boolean supersedes(Ballot reported, Ballot known) {
         return reported.isAbove(known);
     }
 
     /**
-     * Returns the last instance that an acceptor's promise covers. That is where its pages end, because the acceptor
-     * may have accepted something above them (rule S4).
+     * Returns the last instance that an acceptor's promise covers. The promise covers only the instances of the pages
+     * received so far, because the acceptor may have accepted values in later instances (rule S4).
      *
-     * @param covered the last instance that its pages cover
-     * @param anyPage whether it has sent a page at all
+     * @param covered the last instance that the acceptor's pages cover
+     * @param anyPage whether the acceptor has sent a page at all
      */
     long coveredThrough(long covered, boolean anyPage) {
         return anyPage ? covered : 0;
@@ -31,27 +34,30 @@ class ProposerRules {
 
     /**
      * Returns whether a promise from the store {@code own} no longer counts, because another promise names the store
-     * {@code named} for the same acceptor. This happens when an earlier version has let a later store rejoin in the
-     * place of {@code own} (rule S10).
+     * {@code named} for the same acceptor. This happens when an earlier version of Synod has replaced {@code own} with
+     * a new store in a rejoin (rule S10).
      */
     boolean contradicts(StorageId named, StorageId own) {
         return named.isKnown() && named.generation() >= own.generation() && !named.equals(own);
     }
 
-    /** Returns whether a promise counts: only if the members that decide now include the store that gave it (rule M5). */
+    /**
+     * Returns whether a promise counts. It counts only if the present members include the promising store (rule M5).
+     */
     boolean isOfMember(Membership members, int acceptor, StorageId store) {
         return members.names(acceptor, store);
     }
 
-    /** Returns which members decide an instance; null if they are not known any more (rule M1). */
+    /** Returns the membership that decides an instance; null if that membership is no longer known (rule M1). */
     @Nullable
     Membership membersOf(Memberships memberships, long instance) {
         return memberships.at(instance);
     }
 
     /**
-     * Returns the instance up to which all instances are decided, given a watermark and a trim point that another node
-     * named, each 0 for none. A trimmed instance is decided, not empty, so nothing may be proposed in it (rule S4).
+     * Returns the instance up to which all instances are decided, given another node's watermark and trim point. Either
+     * argument may be 0 for none. A trimmed instance looks empty but is decided, so nothing may be proposed in it
+     * (rule S4).
      */
     long decidedThrough(long watermark, long trimPoint) {
         return Math.max(watermark, trimPoint);
@@ -61,7 +67,7 @@ class ProposerRules {
      * Returns the instance up to which a leader fills the log with no-ops. An instance that was accepted but never
      * decided would otherwise block reads until the next value is submitted (rule M14).
      *
-     * @param accepted the highest instance that an acceptor names
+     * @param accepted the highest instance in which an acceptor has accepted a batch
      */
     long fillsThrough(long accepted) {
         return accepted;
@@ -76,15 +82,20 @@ class ProposerRules {
         return quorums.acceptors() - quorums.phase1() + 1;
     }
 
-    /** Returns whether a change needs every new node at its address, a proposer that runs, and a learner with the log (rules M9, M22). */
+    /**
+     * Returns whether the leader refuses a change of members that fails {@link MemberChecks}. Those checks demand that
+     * each added or moved node answers at its address, that a proposer of the new membership runs, and that enough
+     * remaining learners hold the trimmed instances (rules M9, M22).
+     */
     boolean checksAllRoles() {
         return true;
     }
 
     /**
-     * Returns whether an instance is decided: by a phase-2 quorum of distinct acceptors (rule S6).
+     * Returns whether an instance is decided, which takes the votes of a phase-2 quorum of distinct acceptors
+     * (rule S6).
      *
-     * @param votes the acceptors that have accepted it at one ballot, as a bit set
+     * @param votes the acceptors that have accepted the instance at one ballot, as a bit set
      */
     boolean decides(int votes, int phase2) {
         return Integer.bitCount(votes) >= phase2;

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
  * @param sessionLimits the bounds to write into the genesis entry, if this proposer proposes the log's first batch
  * @param timing intervals and timeouts
  * @param batching how large an instance's batch may be
- * @param window how much may be in flight
- * @param queue how much may wait
+ * @param window how many instances and bytes may be in flight
+ * @param queue how many entries and bytes may wait to be proposed
  * @param changes how members are changed
  */
 public record ProposerSettings(
@@ -60,8 +60,8 @@ public record ProposerSettings(
         }
 
         /**
-         * Returns a copy with another heartbeat interval and leader timeout. The longest candidacy scales with the
-         * timeout.
+         * Returns a copy with another heartbeat interval and leader timeout. It also sets {@code candidateNanosMax} to
+         * 20 leader timeouts.
          */
         public Timing withIntervals(long heartbeat, long leaderTimeout) {
             return new Timing(heartbeat, leaderTimeout, 20 * leaderTimeout, retryNanosMin, retryNanosMax);
@@ -75,9 +75,10 @@ public record ProposerSettings(
     /**
      * How large a batch may be.
      *
-     * @param valueBytesMax the largest value, in bytes; a larger one is refused
-     * @param batchBytesMax the most bytes that a batch of several values has, so that its accept fits a datagram; links
-     *     allow {@linkplain io.synod.role.Links#batchBytes more}, and a single larger value gets a batch of its own
+     * @param valueBytesMax the size of the largest value, in bytes; a larger value is refused
+     * @param batchBytesMax the most bytes in a batch of several values, chosen so that the accept fits a datagram.
+     *     Links allow {@linkplain io.synod.role.Links#batchBytes larger batches}. A value above this limit gets a batch
+     *     of its own
      * @param valuesMax the most values in an instance, 1 or more; an entry that holds no value counts as one
      */
     public record Batching(int valueBytesMax, int batchBytesMax, int valuesMax) {
@@ -94,7 +95,7 @@ public record ProposerSettings(
             SettingRange.requireBetween("valuesMax", valuesMax, 1, ProtocolLimits.VALUES_MAX);
         }
 
-        /** Returns the largest batch whose accept fits a datagram of {@code datagramBytesMax} bytes. */
+        /** Returns the size of the largest batch whose accept fits a datagram of {@code datagramBytesMax} bytes. */
         public static int batchBytes(int datagramBytesMax) {
             return datagramBytesMax - DATAGRAM_OVERHEAD_BYTES;
         }
@@ -109,13 +110,13 @@ public record ProposerSettings(
     }
 
     /**
-     * How much may be in flight.
+     * The limits on the proposals in flight.
      *
      * @param instancesMax the most undecided instances, {@link Memberships#ALPHA} at most (rule M2)
      * @param partialInstancesMax once this many instances are undecided, a batch that is not full waits for more
      *     values. So batches grow under load, while an idle proposer sends a value at once
-     * @param bytesMin the least that loss shrinks the window to, in bytes
-     * @param bytesMax the most bytes in undecided instances; one instance may exceed it
+     * @param bytesMin the size below which losses do not shrink the window, in bytes
+     * @param bytesMax the most bytes in undecided instances; a single batch may exceed this limit
      * @param stragglersMax the most decided instances that are kept because an acceptor has not accepted them
      * @param stragglerBytesMax the most bytes in those kept instances
      */
@@ -157,11 +158,12 @@ public record ProposerSettings(
     }
 
     /**
-     * How much may wait to be proposed.
+     * The limits on the entries that wait to be proposed.
      *
      * @param entriesMax the most entries
      * @param bytesMax the most bytes of entries
-     * @param sessionsMax for how many sessions the leader remembers which numbers it has taken
+     * @param sessionsMax for how many sessions the leader remembers the values it has queued, so that it can skip
+     *     repeats
      */
     public record Queue(int entriesMax, int bytesMax, int sessionsMax) {
 

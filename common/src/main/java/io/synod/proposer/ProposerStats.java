@@ -3,16 +3,16 @@ package io.synod.proposer;
 /**
  * A snapshot of a proposer's counters, which count from its start.
  *
- * @param instancesDecided instances decided in its own leaderships
+ * @param instancesDecided instances decided while this proposer led
  * @param valuesProposed clients' values proposed
  * @param retransmissions accepts repeated
  * @param rejections submits and forwards refused
  * @param forwarded submits forwarded to the leader
  * @param refusedNotVoting accepts refused by acceptors that do not vote
  * @param refusedStorageFull accepts refused by acceptors without room
- * @param checksumMismatches votes at its own ballot with the checksum of another batch, which show that rule S5 was
- *     broken
- * @param implausible pages of promises dropped because no acceptor can have sent them
+ * @param checksumMismatches votes that had this proposer's ballot but the checksum of another batch; such a vote shows
+ *     that rule S5 was broken
+ * @param implausible pages of promises dropped because no correct acceptor can have sent them
  */
 public record ProposerStats(
         long instancesDecided,

@@ -12,22 +12,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the proposer's id
  * @param state its state
- * @param ballot the ballot of its candidacy or leadership; the last one otherwise
- * @param leaderId the id of the proposer that leads as far as it knows, or -1
- * @param logId the log that a phase-1 quorum of acceptors named last, or unknown until one did
+ * @param ballot the ballot of its present or most recent candidacy or leadership
+ * @param leaderId the id of the leader as far as this proposer knows, or -1
+ * @param logId the log that a phase-1 quorum of acceptors named last; unknown until a quorum has named a log
  * @param watermark the highest instance up to which it knows all instances to be decided
  * @param nextInstance the next instance it proposes in, when it leads
- * @param recovering whether it leads and still proposes again what phase 1 reported
+ * @param recovering whether it leads and is still proposing again the batches that phase 1 reported
  * @param storageFull whether so many acceptors have no room that nothing new can be decided
  * @param inFlightInstances undecided instances
- * @param inFlightBytes bytes in them
+ * @param inFlightBytes bytes in the undecided instances
  * @param windowBytes how many bytes may be in flight at present
  * @param stragglers decided instances kept because an acceptor has not accepted them
  * @param queuedEntries entries that wait to be proposed
  * @param queuedValues values in those entries
  * @param queuedBytes bytes of those entries
- * @param counters what it has counted
- * @param acceptors what is known of the acceptors, by id
+ * @param counters its event counters
+ * @param acceptors the proposer's view of each acceptor, by id
  * @param member false if the proposer was removed or is not added yet; it then never campaigns
  */
 public record ProposerView(
@@ -60,17 +60,17 @@ public record ProposerView(
     }
 
     /**
-     * What is known of an acceptor.
+     * The proposer's view of one acceptor.
      *
      * @param id its id
-     * @param status whether it votes; null if no beacon said so within the leader timeout
+     * @param status whether it votes; null if it sent no beacon within the leader timeout
      * @param promised the ballot it promised, as its newest beacon says
      * @param storageId its storage id
      * @param logId the log it belongs to, or unknown
      * @param trimPoint its trim point
-     * @param silentMillis how long ago its newest beacon came, in milliseconds; -1 without one
+     * @param silentMillis how long ago its newest beacon arrived, in milliseconds; -1 if no beacon has arrived
      * @param roundTripMicros the smoothed round trip of its accepts, in microseconds; 0 if not measured
-     * @param retryMicros how long an answer is waited for at present, in microseconds
+     * @param retryMicros how long the proposer now waits for its answer before repeating an accept, in microseconds
      * @param full whether it said that it has no room, and has accepted nothing since
      */
     public record AcceptorPeer(

@@ -13,20 +13,21 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes decided instances again for a learner that cannot see their decision, because no phase-2 quorum shows them
- * at one ballot any more. The leader extends its phase 1 down to these instances at its own ballot, which is allowed
- * because a promise covers all instances. It then proposes the reported values, one bounded range at a time. An
- * instance is done when a phase-2 quorum has accepted it at this ballot, because every learner can then see the
- * decision. A learner keeps asking until it has what it needs.
+ * Proposes decided instances again for a learner that cannot see their decision. That happens when the acceptors can no
+ * longer show a phase-2 quorum of votes at one ballot. The leader runs phase 1 for these instances at its present
+ * ballot, which is allowed because a promise covers all instances. It then proposes the reported values, one bounded
+ * range at a time. An instance is done when a phase-2 quorum has accepted it at this ballot, because every learner can
+ * then see the decision. A learner repeats its request until it has seen the decisions.
  *
- * <p>In an instance in which this leadership has already proposed, only a value reported at the leader's own ballot is
- * proposed again. A page that reports another ballot may be older than that proposal (S5).
+ * <p>If the leader has already proposed in an instance at its present ballot, it proposes again only a value that is
+ * reported with that ballot. A page that reports another ballot may have been sent before the leader's proposal
+ * arrived, and one ballot must not get two values (S5).
  */
 final class Reproposals {
 
     static final int INSTANCES_MAX = 64;
 
-    /** How many instances of one request are proposed. */
+    /** The most instances that are proposed again for one request of a learner. */
     static final int REQUEST_INSTANCES_MAX = 1_024;
 
     private static final int BYTES_MAX = 4 << 20;
@@ -47,7 +48,10 @@ final class Reproposals {
         }
     }
 
-    /** A learner's request: the phase 1 to extend, and the last instance to propose again. */
+    /**
+     * A learner's request. It holds the leader's phase 1, whose ballot is reused, and the last instance to propose
+     * again.
+     */
     private record Request(PhaseOne leadership, long last) {}
 
     private final ProposerSettings settings;
@@ -73,7 +77,9 @@ final class Reproposals {
         return endNanos != Time.NO_DEADLINE;
     }
 
-    /** Begins with a request, of which the first {@link #REQUEST_INSTANCES_MAX} instances are taken. */
+    /**
+     * Starts serving a learner's request. Only its first {@link #REQUEST_INSTANCES_MAX} instances are proposed again.
+     */
     void begin(PhaseOne leadership, long first, long wantedLast, long nowNanos) {
         long requestLast = Math.min(wantedLast, first + REQUEST_INSTANCES_MAX - 1);
         beginRange(new Request(leadership, requestLast), first, nowNanos);
@@ -99,7 +105,8 @@ final class Reproposals {
 
     void onPage(int acceptor, PromisePage page, long nowNanos) {
         if (request != null) {
-            // The next range starts a fresh phase 1, so keep the trim point where that range will find it.
+            // Each range of instances starts a fresh phase 1. So record the trim point in the leader's phase 1, which
+            // outlives the ranges.
             request.leadership.noteTrimPoint(page);
         }
         if (pages != null) {
@@ -123,9 +130,9 @@ final class Reproposals {
     }
 
     /**
-     * Proposes what pages have shown, and repeats what no quorum has accepted yet.
+     * Proposes the values that promise pages have reported, and repeats the accepts that have no quorum yet.
      *
-     * @param firstOwn the first instance that this leadership has proposed in itself
+     * @param firstOwn the first instance in which the leader has proposed since it was elected
      * @param members tells whether an acceptor votes in this log; nothing is sent to other acceptors
      */
     void onRound(long firstOwn, IntPredicate members, long nowNanos, Effects out) {

@@ -11,17 +11,18 @@ import java.util.stream.Stream;
 
 /**
  * Sends the accepts of a {@link Pipeline} to the acceptors that vote in the leader's log, and repeats lost accepts. An
- * accept is repeated in two cases. The first is a gap: the acceptor has answered an accept that was sent later, which
- * on a path that mostly keeps order means a loss. This costs one round trip, and repairs most losses while there is
- * traffic. The second is that the acceptor's timer runs out, which covers the last accepts of a burst and an acceptor
- * that is down. An acceptor without room is sent only a single accept from time to time.
+ * accept is repeated in two cases. In the first case, the acceptor has answered an accept that was sent later. The
+ * network mostly keeps order, so the earlier accept was probably lost. This repair takes one round trip, and handles
+ * most losses while there is traffic. In the second case, the timer for the acceptor runs out. The timer handles the
+ * last accepts of a burst, and acceptors that are down. An acceptor without room is sent only a single accept from time
+ * to time.
  *
  * <p>If links are used, they repair losses, and the timer waits until the link has delivered the accept
  * ({@link LinkWait}).
  */
 final class Retransmission {
 
-    /** How often a decided instance is repeated to an acceptor that does not answer. */
+    /** The most times that the accept of a decided instance is repeated to an acceptor that does not answer. */
     static final int STRAGGLER_REPEATS_MAX = 4;
 
     private static final int RESEND_INSTANCES_MAX = 64;
@@ -33,10 +34,15 @@ final class Retransmission {
     private final List<NodeId> acceptors;
     private final RetransmissionTimer[] timers;
 
-    /** By acceptor: no instance below this one waits for its answer. */
+    /**
+     * By acceptor: the instance at which the search for unanswered accepts begins. Earlier instances need no answer.
+     */
     private final long[] cursors;
 
-    /** By acceptor: the send number and the instance of the latest accept that it answered without a repeat. */
+    /**
+     * By acceptor: the sequence number of the latest accept that it answered without needing a repeat. The next array
+     * holds the instance of that accept.
+     */
     private final long[] answeredStamps;
 
     private final long[] answeredInstances;
@@ -68,7 +74,7 @@ final class Retransmission {
         links = newLinks;
     }
 
-    /** Forgets all outstanding answers. The next instance is {@code first}. */
+    /** Stops waiting for all outstanding answers. The next accept will be for the instance {@code first}. */
     void restart(long first) {
         gapSuspects = 0;
         full = 0;
@@ -134,8 +140,8 @@ final class Retransmission {
     }
 
     void onRefused(int acceptor, AcceptRefused.Reason reason, long nowNanos) {
-        // The acceptor is up but refuses, so quick repeats will not help. Only the timer repeats, with the longest
-        // wait.
+        // The acceptor is up but refuses, so quick repeats will not help. Leave the repeats to the timer, and set the
+        // timer to its longest wait.
         gapSuspects &= ~(1 << acceptor);
         timers[acceptor].postponeTo(nowNanos + retryNanosMax);
         if (reason == AcceptRefused.Reason.STORAGE_FULL) {
@@ -148,7 +154,10 @@ final class Retransmission {
         full &= ~(1 << acceptor);
     }
 
-    /** Forgets which acceptors are full. With nothing in flight, only the answer to the next accept can show that. */
+    /**
+     * Forgets which acceptors are full, because nothing is in flight. Only the answer to a new accept can show whether
+     * an acceptor is still full.
+     */
     void onIdle() {
         full = 0;
     }
@@ -162,7 +171,7 @@ final class Retransmission {
         return (full & 1 << acceptor) != 0;
     }
 
-    /** Repeats what is lost. */
+    /** Repeats the accepts that seem to be lost. */
     void onRound(long nowNanos, Effects out) {
         for (int a = 0; a < timers.length; a++) {
             if ((gapSuspects & 1 << a) != 0 && !isFull(a)) {
@@ -251,8 +260,8 @@ final class Retransmission {
     }
 
     /**
-     * Returns the lowest instance that waits for an acceptor's answer, or the next instance to propose in if none
-     * waits.
+     * Returns the lowest instance for which an acceptor's answer is still awaited. If no answer is awaited, returns the
+     * next instance to propose in.
      */
     private long firstWaiting(int acceptor) {
         long i = Math.max(cursors[acceptor], slots.tail());
@@ -263,7 +272,7 @@ final class Retransmission {
         return i;
     }
 
-    /** Whether an acceptor's answer will never be waited for again. */
+    /** Whether the leader will never again wait for an acceptor to answer the accept in this slot. */
     private static boolean isSettled(Slot slot, int acceptor) {
         return slot.accept == null
                 || (slot.votes & 1 << acceptor) != 0
@@ -274,7 +283,7 @@ final class Retransmission {
         return isMember(acceptor) && !isSettled(slot, acceptor);
     }
 
-    /** Returns whether no acceptor's answer is waited for. */
+    /** Returns whether the leader no longer waits for any acceptor to answer the accept in this slot. */
     boolean isDone(Slot slot) {
         for (int a = 0; a < timers.length; a++) {
             if (isWaiting(slot, a)) {

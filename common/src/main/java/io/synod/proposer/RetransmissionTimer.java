@@ -3,8 +3,8 @@ package io.synod.proposer;
 import io.synod.role.RoundTripEstimator;
 
 /**
- * The retransmission timer for one acceptor, as in RFC 6298, section 5. The timeout follows the measured round trip. It
- * doubles each time the timer runs out, and the next answer resets it.
+ * The retransmission timer for one acceptor, as in RFC 6298, section 5. The timeout follows the measured round trip.
+ * The timeout doubles each time the timer runs out, until the acceptor answers.
  */
 final class RetransmissionTimer {
 
@@ -32,13 +32,13 @@ final class RetransmissionTimer {
         return roundTrip.srttNanos();
     }
 
-    /** How long an answer is waited for, without back-off. */
+    /** How long to wait for an answer, without back-off. */
     long baseNanos() {
         long rto = roundTrip.isMeasured() ? roundTrip.rtoNanos() : FIRST_RTO_NANOS;
         return Math.clamp(rto, rtoNanosMin, rtoNanosMax);
     }
 
-    /** How long an answer is waited for, with back-off. */
+    /** How long to wait for an answer, with back-off. */
     long rtoNanos() {
         return Math.min(rtoNanosMax, baseNanos() << backoff);
     }
@@ -48,20 +48,20 @@ final class RetransmissionTimer {
         return dueNanos;
     }
 
-    /** Starts the timer if it does not run. */
+    /** Starts the timer unless it is already running. */
     void arm(long nowNanos) {
         if (dueNanos == Time.NO_DEADLINE) {
             dueNanos = nowNanos + rtoNanos();
         }
     }
 
-    /** An answer came: the back-off ends, and the timer starts again. */
+    /** Records an answer, which ends the back-off and restarts the timer. */
     void onAnswer(long nowNanos) {
         backoff = 0;
         dueNanos = nowNanos + rtoNanos();
     }
 
-    /** The timer ran out: the next wait is twice as long. */
+    /** Restarts the timer after it ran out, and doubles the wait. */
     void onTimeout(long nowNanos) {
         backoff = Math.min(backoff + 1, BACKOFF_MAX);
         dueNanos = nowNanos + rtoNanos();

@@ -4,12 +4,12 @@ import io.synod.protocol.message.Accept;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one instance in a {@link Pipeline}. A slot is reused for later instances. Its accept is null once all
- * acceptors have accepted it.
+ * The state of one instance in a {@link Pipeline}. A slot is reused for later instances. The field {@code accept} is
+ * cleared once all acceptors have voted for the batch.
  */
 final class Slot {
 
-    /** By acceptor: when the accept was last sent to it, and the sequence number of that send. */
+    /** By acceptor: when the accept was last sent to it. The next array holds the sequence number of that send. */
     final long[] sentNanos;
 
     final long[] stamps;

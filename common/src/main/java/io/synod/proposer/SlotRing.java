@@ -1,6 +1,9 @@
 package io.synod.proposer;
 
-/** The slots of the instances that a {@link Pipeline} keeps, {@code tail <= base <= next}, in a ring that is reused. */
+/**
+ * A ring buffer with one slot for each instance that a {@link Pipeline} keeps. Its three positions always satisfy
+ * {@code tail <= base <= next}.
+ */
 final class SlotRing {
 
     private final Slot[] ring;
@@ -10,7 +13,7 @@ final class SlotRing {
     private long base = 1;
     private long next = 1;
 
-    /** @param instancesMax how many instances there are from tail to next at most */
+    /** @param instancesMax the most instances that the ring holds at a time */
     SlotRing(int instancesMax, int acceptors) {
         this.ring = new Slot[Integer.highestOneBit(instancesMax) * 2];
         this.mask = ring.length - 1;
@@ -18,8 +21,8 @@ final class SlotRing {
     }
 
     /**
-     * Returns the slot of an instance from the tail up to and including {@link #next()}, whose slot is yet to be
-     * filled.
+     * Returns the slot of an instance between {@link #tail()} and {@link #next()}, both included. The slot of
+     * {@code next()} is not filled yet.
      */
     Slot at(long instance) {
         Slot slot = ring[(int) instance & mask];
@@ -40,7 +43,7 @@ final class SlotRing {
         return base;
     }
 
-    /** The instance after the last. */
+    /** The next instance to propose in, which follows the last instance that has a slot. */
     long next() {
         return next;
     }

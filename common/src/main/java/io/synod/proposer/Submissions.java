@@ -41,7 +41,7 @@ final class Submissions {
         settings = members;
     }
 
-    /** A submit has come to the leader; {@code open} tells whether acceptors have room. */
+    /** Queues or refuses a submit while this proposer leads. {@code open} tells whether the acceptors have room. */
     void onSubmitToLeader(Sender from, Submit submit, boolean open, long nowNanos, Effects out) {
         NodeId client = from.node();
         SubmitRefused.Reason refusal = isTooLarge(submit)
@@ -53,8 +53,8 @@ final class Submissions {
     }
 
     /**
-     * Queues entries, or returns why they are refused. Entries for another log are refused as having no leader, because
-     * a session of that log may have the same id as a session of this log.
+     * Queues entries, or returns why they are refused. Entries for another log are refused with {@code NO_LEADER}. They
+     * must not be queued, because a session of that log may have the same id as a session of this log.
      */
     private SubmitRefused.@Nullable Reason offer(LogId logId, long client, Bytes entries, boolean open, long nowNanos) {
         return logId.equals(election.logId())
@@ -62,7 +62,7 @@ final class Submissions {
                 : SubmitRefused.Reason.NO_LEADER;
     }
 
-    /** A submit has come to a proposer that does not lead. */
+    /** Handles a submit while this proposer does not lead. The submit is forwarded to the leader, or refused. */
     void onSubmitElsewhere(Sender from, Submit submit, long nowNanos, Effects out) {
         NodeId client = from.node();
         int leaderId = election.otherLeaderId(nowNanos);
@@ -92,14 +92,17 @@ final class Submissions {
         out.send(client, new SubmitRefused(attempt, reason, leaderId));
     }
 
-    /** A forward has come to the leader; {@code open} tells whether acceptors have room. */
+    /**
+     * Queues or refuses a forwarded submit while this proposer leads. {@code open} tells whether the acceptors have
+     * room.
+     */
     void onForwardToLeader(Sender from, Forward forward, boolean open, long nowNanos, Effects out) {
         SubmitRefused.Reason refusal =
                 offer(forward.logId(), forward.client(), forward.entries(), open, nowNanos);
         answerForward(from, forward, refusal, settings.id(), out);
     }
 
-    /** A forward has come to a proposer that does not lead: it is not forwarded again. */
+    /** Refuses a forwarded submit because this proposer does not lead. A submit is never forwarded twice. */
     void onForwardElsewhere(Sender from, Forward forward, long nowNanos, Effects out) {
         answerForward(from, forward, SubmitRefused.Reason.NO_LEADER, election.otherLeaderId(nowNanos), out);
     }
@@ -123,20 +126,23 @@ final class Submissions {
                 NodeId.client(refused.client()), new SubmitRefused(refused.attempt(), refused.reason(), leaderId));
     }
 
-    /** A leadership begins: what is queued will be proposed in it. */
+    /** Records that this proposer has been elected. It will propose the queued entries itself. */
     void onLead() {
         queue.forgetTaken();
         leftoverUntilNanos = Time.NO_DEADLINE;
     }
 
-    /** A candidacy or leadership has ended: what is queued waits for the next leader. */
+    /** Records that a candidacy or leadership has ended. The queued entries now wait for the next leader. */
     void onFollow(long nowNanos) {
         queue.forgetTaken();
         leftoverUntilNanos =
                 queue.isEmpty() ? Time.NO_DEADLINE : nowNanos + 2 * settings.timing().leaderTimeoutNanos();
     }
 
-    /** Forwards what a leadership left unproposed once another leader is known, or drops it when none is known for too long. */
+    /**
+     * Forwards the entries that were still queued when this proposer stopped leading, once another leader is known.
+     * Drops the entries if no leader becomes known within two leader timeouts.
+     */
     void forwardLeftover(long nowNanos, Effects out) {
         if (queue.isEmpty()) {
             leftoverUntilNanos = Time.NO_DEADLINE;
@@ -159,7 +165,7 @@ final class Submissions {
         queue.drain(0, (client, entry) -> {});
     }
 
-    /** When {@link #forwardLeftover} is due at the latest. */
+    /** The latest time for the next call of {@link #forwardLeftover}. */
     long leftoverUntilNanos() {
         return leftoverUntilNanos;
     }

@@ -14,20 +14,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients submitted and the leader has not proposed yet, in order, bounded in entries and bytes. A submit is judged
- * by its envelope and taken whole or refused whole.
+ * Holds, in order, the entries that clients have submitted and the leader has not proposed yet. The queue is bounded in
+ * entries and in bytes. It checks the structure of a submit but not the contents of its values, and takes or refuses
+ * the submit as a whole.
  *
- * <p>Within one leadership, values that were taken are not taken again for some seconds: this leader will see them decided, or they
- * are lost together with its leadership, and then the client sends them to the next. Numbers are remembered exactly, in ranges
- * by session, because a client may cut its blocks otherwise when it sends again.
+ * <p>If a client repeats a value within a few seconds, the same leader does not queue the value again. Either this
+ * leader gets the first copy decided, or it stops leading and the client sends the value to the next leader. The queue
+ * remembers the number of each value in its session, and not whole blocks of values, because a client may group its
+ * values into different blocks when it sends them again.
  */
 final class SubmitQueue {
 
-    /** Entries of so many bytes leave room for a timestamp, also where a block is cut by the bytes of its body. */
+    /**
+     * The most bytes of entries in a batch that must also hold a timestamp. The limit leaves room for the header of a
+     * block of values too, in case a block is cut by the size of its body alone.
+     */
     private static final int STAMPED_BYTES_MAX =
             ProtocolLimits.BATCH_BYTES_MAX - LogEntry.Timestamp.BYTES - EntryWriter.VALUES_OVERHEAD_BYTES;
 
-    /** An entry that waits: encoded as it came, or a block of values that was cut. A value with a key is never cut. */
+    /**
+     * A queued entry. It is either the encoded entry as the client sent it, or a part that was cut from a block of
+     * values. A value with an idempotency key is never cut.
+     */
     private static final class Pending {
         final long client;
         final @Nullable Bytes encoded;
@@ -35,7 +43,7 @@ final class SubmitQueue {
         final int count;
         final int bytes;
 
-        /** An entry as it came; {@code block} is given if it has values. */
+        /** Wraps an entry as the client sent it. {@code block} holds the entry's values, and is null if it has none. */
         Pending(long client, Bytes encoded, LogEntry.@Nullable Values block) {
             this.client = client;
             this.encoded = encoded;
@@ -44,7 +52,7 @@ final class SubmitQueue {
             this.bytes = encoded.length();
         }
 
-        /** A block that was cut from an entry. */
+        /** Wraps a part that was cut from a block of values. */
         Pending(long client, LogEntry.Values block) {
             this.client = client;
             this.encoded = null;
@@ -63,14 +71,14 @@ final class SubmitQueue {
     }
 
     /**
-     * What one instance is to decide.
+     * The batch to propose in one instance.
      *
-     * @param bytes the entries
-     * @param values how many values are in them
+     * @param bytes the encoded entries
+     * @param values how many values the entries hold
      */
     record Batch(Bytes bytes, int values) {}
 
-    /** Takes what is left in the queue when a leadership has ended. */
+    /** Receives the entries that are left in the queue when a leadership has ended. */
     interface Leftover {
         void accept(long client, Bytes entries);
     }
@@ -91,10 +99,11 @@ final class SubmitQueue {
     }
 
     /**
-     * Takes the entries of a submit, all or none of them.
+     * Queues the entries of a submit, either all of them or none.
      *
-     * @param open whether there is room at all; if not, only what was taken a short while ago is not refused
-     * @return why it is refused, or null if it was taken, now or before
+     * @param open whether the acceptors have room; if not, the submit is refused unless all its values were queued
+     *     recently
+     * @return why the submit is refused; null if its entries were queued, now or earlier
      */
     @Nullable
     Reason offer(long client, Bytes entries, boolean open, long nowNanos) {
@@ -108,7 +117,10 @@ final class SubmitQueue {
         return refusal;
     }
 
-    /** Reads the envelopes, and lists in {@code judged} what was not taken before. */
+    /**
+     * Checks the entries of a submit, and adds those that were not queued before to {@code judged}. Returns why the
+     * submit is refused; null if it is valid.
+     */
     private @Nullable Reason judge(long client, Bytes entries) {
         EntryReader reader = new EntryReader(entries, Levels.OLDEST);
         int start = 0;
@@ -151,7 +163,10 @@ final class SubmitQueue {
         return reader.isMalformed() || start == 0 ? Reason.MALFORMED : null;
     }
 
-    /** Judges the values of an entry, and lists what of them was not taken before. */
+    /**
+     * Checks a block of values, and adds the values that were not queued before to {@code judged}. Returns why the
+     * block is refused; null if it is valid.
+     */
     private @Nullable Reason judgeValues(long client, Bytes encoded, LogEntry.Values block) {
         int longest = ValueBlocks.longest(block);
         if (longest == ValueBlocks.MALFORMED) {
@@ -164,7 +179,10 @@ final class SubmitQueue {
         return null;
     }
 
-    /** Lists of a block what was not taken before: at its ends exactly, in its middle with what lies between. */
+    /**
+     * Adds a block to {@code judged}, without the values at its start and its end that were queued before. Repeated
+     * values in the middle stay in the block, so that it remains one piece.
+     */
     private void addFree(long client, Bytes encoded, LogEntry.Values block) {
         long first = taken.firstFree(block.session(), block.firstNumber(), block.endNumber());
         long end = taken.freeEnd(block.session(), first, block.endNumber());
@@ -184,7 +202,8 @@ final class SubmitQueue {
         for (int i = 0; i < judged.size(); i++) {
             moreBytes += judged.get(i).bytes;
         }
-        // An empty queue takes a submit of any legal size: its value could be sent in no other way.
+        // An empty queue takes a submit of any legal size. Otherwise a submit above the queue's limits could never get
+        // through.
         boolean fits = queue.size() + judged.size() <= limits.entriesMax() && bytes + moreBytes <= limits.bytesMax();
         if (!fits && !queue.isEmpty()) {
             return Reason.OVERLOADED;
@@ -203,8 +222,9 @@ final class SubmitQueue {
     }
 
     /**
-     * Takes what the next instance is to decide: as much of what waits as fits into so many bytes, at least one value. There is
-     * always room for the timestamp, because the values of an instance without one would run at a stale time.
+     * Removes the batch for the next instance from the queue. The batch has as many waiting values as fit into
+     * {@code bytesWanted} bytes, but at least one value. Room is always left for the timestamp, because values in an
+     * instance without a timestamp would be given the stale time of an earlier instance.
      *
      * @param millis the log's time, or {@link LogEntry.Timestamp#NONE}
      */
@@ -246,7 +266,7 @@ final class SubmitQueue {
                 && next.bytes <= bytesLeft;
     }
 
-    /** Cuts a block that is too much for one instance, and puts the rest back. */
+    /** Returns as much of a block as fits into one instance, and puts the rest back at the head of the queue. */
     private Pending fit(Pending head, int bytesMax) {
         LogEntry.Values block = head.block;
         if (block == null || (head.count <= batching.valuesMax() && head.bytes <= bytesMax)) {
@@ -263,12 +283,15 @@ final class SubmitQueue {
         return part;
     }
 
-    /** Forgets which numbers were taken: a new leadership begins. */
+    /** Forgets which values were queued recently, because a leadership begins or ends. */
     void forgetTaken() {
         taken.clear();
     }
 
-    /** Empties the queue, and hands out the first {@code bytesMax} bytes of what was in it. */
+    /**
+     * Empties the queue. The oldest entries, up to {@code bytesMax} bytes, go to {@code leftover}, and the rest are
+     * dropped.
+     */
     void drain(long bytesMax, Leftover leftover) {
         long left = bytesMax;
         for (Pending pending = queue.pollFirst(); pending != null; pending = queue.pollFirst()) {

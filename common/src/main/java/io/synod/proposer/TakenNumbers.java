@@ -5,17 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Remembers, by session and number, which values the leader has taken in the last few seconds. A value that a client
- * sends again too early then need not be proposed twice. Forgetting a value is harmless, because it is merely proposed
- * twice and learners deliver it once, so the memory can be bounded. Values also must be forgotten after a while.
- * Learners may have had no room for a value that was decided before its turn (rule S8), and then only the client's
- * repeat can get it delivered.
+ * Remembers, by session and number, which values the leader has taken into its queue in the last few seconds. If a
+ * client repeats such a value too early, the leader need not propose it twice. The memory can be bounded, because
+ * forgetting is harmless: the value is proposed twice, and learners deliver it once. In fact each value must be
+ * forgotten after a while. Learners drop a value that is decided ahead of its turn if they have no room to hold it
+ * (rule S8), and then only the client's repeat can get it delivered.
  */
 final class TakenNumbers {
 
     /**
-     * A number is remembered at least this long, and at most twice as long. A client waits at most a second before it
-     * sends a value again.
+     * A value's number is remembered at least this long, and at most twice as long. For comparison, a client waits at
+     * most a second before it sends a value again.
      */
     static final long REMEMBERED_NANOS = 2_000_000_000L;
 
@@ -25,7 +25,7 @@ final class TakenNumbers {
     private long turnNanos = Long.MIN_VALUE;
 
     /**
-     * @param sessionsMax for how many of the most recently used sessions numbers are remembered
+     * @param sessionsMax how many sessions are remembered; the least recently used session is forgotten first
      */
     TakenNumbers(int sessionsMax) {
         this.sessionsMax = sessionsMax;
@@ -42,7 +42,7 @@ final class TakenNumbers {
         };
     }
 
-    /** Forgets what is too old. */
+    /** Forgets the numbers that have been remembered for long enough ({@link #REMEMBERED_NANOS}). */
     void advance(long nowNanos) {
         if (turnNanos != Long.MIN_VALUE && nowNanos - turnNanos < REMEMBERED_NANOS) {
             return;

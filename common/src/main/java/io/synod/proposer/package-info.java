@@ -1,6 +1,6 @@
 /**
- * The proposer: elects a leader, finds with phase 1 what must be proposed again, and keeps phase 2 of many instances in
- * flight. Pure: no clock, thread, I/O, logger or Spring.
+ * The proposer elects a leader, runs phase 1 to find the batches that must be proposed again, and runs phase 2 for many
+ * instances at a time. This package uses no clock, thread, I/O, logger or Spring.
  */
 @NullMarked
 package io.synod.proposer;

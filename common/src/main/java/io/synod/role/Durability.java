@@ -37,7 +37,8 @@ import io.synod.protocol.message.TrimState;
 import io.synod.protocol.message.Trimmed;
 
 /**
- * Whether a message may leave before the earlier writes are durable. This is the only place that decides it (rule S2).
+ * Says whether a message may be sent before the sender's earlier writes are durable. No other class decides this
+ * (rule S2).
  */
 public enum Durability {
     NOW,
@@ -47,8 +48,8 @@ public enum Durability {
     public static Durability of(Message message) {
         return switch (message) {
             // These messages state what an acceptor promised, accepted, noted or trimmed, or what a learner has stored.
-            // Receivers rely on that state for good, so it must survive a crash of the sender, even if this particular
-            // message caused no write.
+            // Receivers rely on that state permanently, so it must survive a crash of the sender. Such a message waits
+            // even if it caused no write itself.
             case PromisePage unused -> AFTER_COMMIT;
             case Accepted unused -> AFTER_COMMIT;
             case FormReply unused -> AFTER_COMMIT;
@@ -59,8 +60,8 @@ public enum Durability {
             // delivered.
             case Form unused -> AFTER_COMMIT;
             case RegisterLearner unused -> AFTER_COMMIT;
-            // Hints: nothing unsafe follows if the state they describe is lost. A beacon that names a ballot promised
-            // only in memory may cost a proposer a round, never a decision.
+            // These messages are hints, so nothing unsafe follows if the state that they describe is lost. A beacon may
+            // name a promise that is not durable yet. That may cost a proposer a ballot, but never changes a decision.
             case AcceptorBeacon unused -> NOW;
             case ClockReading unused -> NOW;
             case Preempted unused -> NOW;
@@ -68,12 +69,13 @@ public enum Durability {
             case LearnerRegistered unused -> NOW;
             case Heartbeat unused -> NOW;
             case LeaderHint unused -> NOW;
-            // The position of a value in a decided instance follows from the log, whoever states it.
+            // The position of a value in a decided instance follows from the log, so it does not depend on the sender's
+            // store.
             case Locate unused -> NOW;
             case Located unused -> NOW;
             case LocateKey unused -> NOW;
             case KeyLocated unused -> NOW;
-            // These state nothing durable.
+            // These messages say nothing about the sender's durable state.
             case Prepare unused -> NOW;
             case Accept unused -> NOW;
             case ResendRequest unused -> NOW;

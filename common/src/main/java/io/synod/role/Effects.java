@@ -8,12 +8,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effects of a round, as data. Messages are sorted into those that may go now and those that must wait until
- * everything written so far is durable (rule S2); {@link Durability} decides by their type. Not thread-safe.
+ * Collects the writes, messages and outputs that roles produce in a round of the event loop. Messages are sorted into
+ * two lists: those that may be sent now, and those that must wait until everything written so far is durable (rule S2).
+ * {@link Durability} chooses the list by the type of the message. Not thread-safe.
  */
 public final class Effects {
 
-    /** A message and the node it is for; the node may be the sender's own, for a co-located role. */
+    /**
+     * A message and its destination. The destination is the sender's own node if the message is for another role of
+     * that node.
+     */
     public record Outgoing(NodeId to, Message message) {}
 
     private final List<Write> writes = new ArrayList<>();
@@ -22,7 +26,7 @@ public final class Effects {
     private final List<Output> outputs = new ArrayList<>();
     private @Nullable Memberships memberships;
 
-    /** Sends a message when its type allows: at once, or when everything written before it is durable. */
+    /** Sends a message at once, or when all earlier writes are durable, as {@link Durability} demands for its type. */
     public void send(NodeId to, Message message) {
         (Durability.of(message) == Durability.NOW ? now : afterCommit).add(new Outgoing(to, message));
     }
@@ -66,7 +70,7 @@ public final class Effects {
         return writes;
     }
 
-    /** Messages that may go now. */
+    /** The messages that may be sent now. */
     public List<Outgoing> now() {
         return now;
     }

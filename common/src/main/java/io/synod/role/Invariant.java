@@ -1,9 +1,12 @@
 package io.synod.role;
 
-/** Checks of the rules that must always hold. They are always on and throw before any effect of the round leaves. */
+/**
+ * Checks the rules that must always hold. The checks are never switched off, and a failed check throws before the
+ * pending messages and writes are carried out.
+ */
 public final class Invariant {
 
-    /** A rule is broken: the node must stop. */
+    /** Thrown when a rule is broken. The node must then stop. */
     public static final class Violation extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 
@@ -17,9 +20,9 @@ public final class Invariant {
     /**
      * Throws if a rule does not hold.
      *
-     * @param holds what must be true
-     * @param rule the rule as {@code docs/protocol.md} numbers it, such as {@code S1}
-     * @param message a format for {@link String#format}, with the numbers in {@code arguments}
+     * @param holds the condition that must be true
+     * @param rule the rule's id in {@code docs/protocol.md}, such as {@code S1}
+     * @param message a format for {@link String#format}, which is filled in with {@code arguments}
      */
     public static void check(boolean holds, String rule, String message, Object... arguments) {
         if (!holds) {

@@ -3,7 +3,7 @@ package io.synod.role;
 /** The state of one of the {@link Links}. Times are in nanoseconds, on the node's monotonic clock. */
 public interface LinkState {
 
-    /** The state where there is no link: it carries nothing and bounds nothing. */
+    /** The state of a link that does not exist. It carries no message and does not limit the size of batches. */
     LinkState NONE = new LinkState() {
         @Override
         public long timeoutNanos() {
@@ -31,7 +31,7 @@ public interface LinkState {
         }
     };
 
-    /** How long a round trip takes at most, as far as it was measured; 0 before the first measurement. */
+    /** An upper estimate of the round trip, based on measurements; 0 before the first measurement. */
     long timeoutNanos();
 
     /** How many bytes the link's window lets through in a few milliseconds. A batch should be no larger. */
@@ -43,9 +43,12 @@ public interface LinkState {
      */
     long nanosFor(long bytes, long nowNanos);
 
-    /** Returns whether a message that was sent at a time may still be on its way, and the peer has answered lately. */
+    /**
+     * Returns whether a message that was sent at {@code sentNanos} may still be on its way. The result is false if the
+     * peer has stopped acknowledging.
+     */
     boolean carries(long sentNanos, long nowNanos);
 
-    /** Returns whether a message from the peer is incomplete, and a fragment has come lately. */
+    /** Returns whether a message from the peer has partly arrived, and a fragment has arrived recently. */
     boolean isReceiving(long nowNanos);
 }

@@ -1,8 +1,8 @@
 package io.synod.role;
 
 /**
- * Says how long a role waits before it repeats a message that it gave to a link. The link repeats what the network loses,
- * so the wait for an answer begins only when the message has arrived. Not thread-safe.
+ * Computes how long a role waits before it repeats a message that it gave to a link. The link itself resends lost
+ * fragments, so the wait for an answer begins only when the message has reached the peer. Not thread-safe.
  */
 public final class LinkWait {
 
@@ -12,8 +12,8 @@ public final class LinkWait {
     private static final long WAIT_NANOS_MIN = 50_000_000;
 
     /**
-     * The longest travel time that is allowed for. It is half the usual deadline of a value, which leaves time for a
-     * repeat.
+     * The most time that the wait allows for transferring bytes. It is half the usual deadline of a submitted value,
+     * which leaves time to repeat the message.
      */
     private static final long TRAVEL_NANOS_MAX = 5_000_000_000L;
 
@@ -25,8 +25,9 @@ public final class LinkWait {
      * {@code nowNanos}.
      *
      * @param sentNanos when the message was sent last
-     * @param answerNanos how long answers have taken, as the role has measured
-     * @param bytes how many bytes must travel elsewhere before the answer can come, or would travel in a repeat
+     * @param answerNanos how long an answer usually takes, as measured by the role
+     * @param bytes how many bytes to allow transfer time for: the bytes that other nodes must pass on before the answer
+     *     can come, or the bytes that a repeat would send
      */
     public long dueNanos(LinkState link, long sentNanos, long answerNanos, long bytes, long nowNanos) {
         if (link.carries(sentNanos, nowNanos)) {
@@ -34,7 +35,8 @@ public final class LinkWait {
         }
         long waitNanos = Math.max(Math.max(answerNanos, WAIT_NANOS_MIN), 2 * link.timeoutNanos());
         long travelNanos = Math.min(link.nanosFor(bytes, nowNanos), TRAVEL_NANOS_MAX);
-        // Wait in short steps, because the window may grow or the peer may fall silent meanwhile.
+        // Ask to be called again after at most waitNanos, because the link's window may grow or the peer may fall
+        // silent meanwhile.
         return Math.min(Math.max(sentNanos, carriedNanos) + travelNanos, nowNanos) + waitNanos;
     }
 }

@@ -3,10 +3,10 @@ package io.synod.role;
 import io.synod.protocol.NodeId;
 
 /**
- * A role's view of its node's links. From protocol level 3 on, a link to each peer carries the messages that contain
- * values, in order, and repeats what the network loses. A link still drops messages at its bounds, and when its peer is
- * silent or restarts. So roles repeat messages too, but only those that no link still carries. Use this only on the
- * loop's thread.
+ * A role's view of its node's links. From protocol level 3 on, a node has a link to each peer. The link carries the
+ * messages that contain values, keeps them in order, and resends lost fragments. A link still drops messages when its
+ * queue is full, and when its peer is silent or restarts. So roles repeat messages too, but only after the link has
+ * stopped carrying them. Use this interface only on the event loop's thread.
  */
 public interface Links {
 
@@ -23,20 +23,21 @@ public interface Links {
         }
     };
 
-    /** The longest batch or block of several values, in bytes. */
+    /** The most bytes in a leader's batch or a client's block that holds several values. */
     int BATCH_BYTES_MAX = 128 << 10;
 
-    /** Returns whether the node writes a protocol level that has links. */
+    /** Returns whether the node sends at a protocol level that has links. */
     boolean areUsed();
 
     /**
-     * Returns the link to a peer, valid in this round; {@link LinkState#NONE} for this node itself, or if no link is
-     * used.
+     * Returns the state of the link to a peer; {@link LinkState#NONE} for this node itself, or if no link is used. The
+     * result is valid only in the present round of the event loop.
      */
     LinkState to(NodeId peer);
 
     /**
-     * Returns how long a batch or block of several values for a peer may be, in bytes.
+     * Returns how many bytes a leader's batch or a client's block may have if it holds several values and is sent to
+     * this peer.
      *
      * @param datagramShare how many bytes fit into a single datagram, which is the result if links are not used
      */

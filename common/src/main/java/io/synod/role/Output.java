@@ -1,7 +1,8 @@
 package io.synod.role;
 
 /**
- * Something that a role hands to the service around it: a delivery, an outcome, a change of state worth a log line. It is
- * passed to the node's output sink on the loop's thread, in order, when the round's effects are carried out.
+ * Something that a role hands to the service around it, such as a delivery, an outcome, or a change of state to be
+ * logged. The node passes outputs to its output sink in order, on the event loop's thread, when it carries out the
+ * recorded {@link Effects}.
  */
 public interface Output {}

@@ -5,31 +5,34 @@ import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Message;
 
 /**
- * A deterministic, single-threaded state machine. All methods are called by one thread at a time, the loop's. Time is monotonic
- * nanoseconds of an arbitrary origin, and never falls from one call to the next. Effects are recorded
- * in {@code effects}. If a call throws, a rule is broken: nothing recorded in that pass leaves, and the node stops.
+ * A deterministic, single-threaded state machine. The node's event loop calls all methods, from one thread at a time.
+ * Each iteration of that loop is called a round. Times are monotonic nanoseconds from an arbitrary origin, and never
+ * fall from one call to the next. A role records its writes, messages and outputs in {@code effects}. If a call throws,
+ * a rule is broken: the node stops, and does not carry out the effects that are still pending.
  */
 public interface Role {
 
     RoleType type();
 
-    /** Called once, before {@link #onStart}; a role may keep the links and read them in any later call. */
+    /** Called once, before {@link #onStart}. A role may keep the links and read them in any later call. */
     default void useLinks(Links links) {}
 
-    /** Called once, before any message or round. */
+    /** Called once, before any call of {@link #onMessage} or {@link #onRound}. */
     void onStart(long nowNanos, Effects effects);
 
     /**
-     * Called for each message that its sender may send to a role of this type.
+     * Called for each message that is meant for this type of role. The node has checked that the sender may send such a
+     * message.
      *
      * @param from the sender; this node itself if the message comes from a co-located role
      */
     void onMessage(Sender from, Message message, long nowNanos, Effects effects);
 
     /**
-     * Called after all messages of a round, and whenever {@link #nextDeadlineNanos} has passed. It is called once for
-     * each pass, and a round has several passes if roles of one node send each other messages. Timers fire here, and
-     * work that the messages queued is sent in batches.
+     * Called at the end of each round (iteration) of the event loop, after the received messages were handled, and
+     * whenever {@link #nextDeadlineNanos} has passed. Here the role fires its timers, and sends in batches the work
+     * that the messages queued. If roles of the same node send each other messages, the node delivers those messages
+     * and calls this method again within the same round.
      */
     void onRound(long nowNanos, Effects effects);
 
@@ -43,28 +46,29 @@ public interface Role {
     default void onMemberships(Memberships memberships, long nowNanos, Effects effects) {}
 
     /**
-     * Called at the end of a round in which a backlog of commits began or ended. During a backlog a role refuses
-     * requests that would add to it, and does so before it changes its state (rule L2).
+     * Called when the store begins to lag too far behind the writes, and again when it has caught up. The call comes at
+     * the end of a round of the event loop. While the store lags, a role refuses requests that would cause more writes,
+     * and refuses them before it changes its state (rule L2).
      */
     default void onBacklog(boolean backlogged) {}
 
     /**
-     * Called when all writes up to the last round are handed to the store as one commit. No other commit is in progress
-     * then.
+     * Called when all writes up to the last round of the event loop are handed to the store as one commit. Only one
+     * commit is in progress at a time.
      */
     default void onCommitBegun() {}
 
-    /** Called when the commit in progress is durable, before the messages that waited for it leave. */
+    /** Called when the commit in progress is durable, before the messages that waited for the commit are sent. */
     default void onCommitted() {}
 
     /**
-     * Called once, before {@link #onRound}, when a commit has failed. From then on nothing is written any more, and no message
-     * that waits for durability leaves: a role that needs its store takes no further part.
+     * Called once, before {@link #onRound}, when a commit has failed. From then on the node writes nothing, and sends
+     * no message that must wait for a commit. So a role that needs its store takes no further part in the protocol.
      *
-     * @param reason why it failed, as text
+     * @param reason why the commit failed, as text
      */
     default void onStorageFailed(String reason, long nowNanos, Effects effects) {}
 
-    /** Called once when the node is about to stop in good order: the last chance to send anything. */
+    /** Called once before the node shuts down in an orderly way. This is the role's last chance to send messages. */
     default void onStop(long nowNanos, Effects effects) {}
 }

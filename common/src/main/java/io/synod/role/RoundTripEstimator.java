@@ -1,9 +1,9 @@
 package io.synod.role;
 
 /**
- * Estimates a round trip as RFC 6298, section 2, does: SRTT is the smoothed mean of the samples, RTTVAR their smoothed deviation from
- * it. An exchange in which something was sent again is no sample, since nobody can tell which sending was answered (Karn and Partridge,
- * 1987). Not thread-safe.
+ * Estimates the round-trip time as in RFC 6298, section 2. SRTT is the smoothed mean of the samples, and RTTVAR is
+ * their smoothed deviation from that mean. The answer to a repeated message should not be used as a sample, because
+ * nobody can tell which copy was answered (Karn and Partridge, 1987). Not thread-safe.
  */
 public final class RoundTripEstimator {
 
@@ -57,7 +57,10 @@ public final class RoundTripEstimator {
         return srttNanos;
     }
 
-    /** How long to wait for an answer before sending again, SRTT + 4 RTTVAR, without any bounds; 0 before the first sample. */
+    /**
+     * How long to wait for an answer before sending again: SRTT + 4 RTTVAR, with no lower or upper bound; 0 before the
+     * first sample.
+     */
     public long rtoNanos() {
         return srttNanos + 4 * rttvarNanos;
     }

@@ -43,7 +43,7 @@ import io.synod.protocol.message.TrimState;
 import io.synod.protocol.message.Trimmed;
 import org.jspecify.annotations.Nullable;
 
-/** Who may send a message, and which roles it is for. This is the one place that decides it. */
+/** Says which nodes may send a message, and which roles receive it. No other class decides this. */
 public enum Routing {
     PROPOSER(RoleType.PROPOSER),
     ACCEPTOR(RoleType.ACCEPTOR),
@@ -101,7 +101,7 @@ public enum Routing {
         };
     }
 
-    /** Returns whether a node of a type may send a message of this routing. */
+    /** Returns whether a node of the given type may send the messages that have this routing. */
     public boolean maySend(NodeType type) {
         return switch (this) {
             case CONFIGURED_LEARNER -> type != NodeType.CLIENT && type.hosts(RoleType.LEARNER);

@@ -1,6 +1,6 @@
 package io.synod.role;
 
-/** Refuses settings out of range, in the same words everywhere. */
+/** Checks that settings are in range, so that all such errors have the same wording. */
 public final class SettingRange {
 
     private SettingRange() {}
@@ -8,7 +8,7 @@ public final class SettingRange {
     /**
      * Throws unless a setting lies between two bounds, both included.
      *
-     * @param name the record component that holds it
+     * @param name the name of the record component that holds the setting
      */
     public static void requireBetween(String name, long value, long min, long max) {
         if (value < min || value > max) {
