@@ -5,9 +5,9 @@ import io.synod.role.Effects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends submits to the chosen proposer and numbers each send. It remembers which block each recent send carried, so
- * that a refusal is counted against exactly the send that it answers. The refusal of an older send is not counted, so
- * the outcome of its block stays uncertain.
+ * Sends {@code Submit} messages to the chosen proposer, and numbers each send. It remembers which block each recent
+ * send carried, so that a refusal is matched to exactly the send that it answers. A refusal of a send that is no longer
+ * remembered is ignored, so the outcome of that send's block stays uncertain.
  */
 final class Attempts {
 
@@ -26,7 +26,8 @@ final class Attempts {
     /** Sends a block, for the first time or again. */
     void send(Block block, long nowNanos, Effects effects) {
         if (block.sends > 0 && !block.waiting && proposers.isOnItsWay(block, nowNanos)) {
-            // The link would drop this duplicate. No refusal could ever answer it, so it must not count as a send.
+            // The link still carries the block, and would drop a second copy. No refusal could ever answer that copy,
+            // so it must not count as a send.
             return;
         }
         if (block.sends > 0) {
@@ -37,7 +38,7 @@ final class Attempts {
         block.proposer = proposers.current();
     }
 
-    /** Sends entries without values. */
+    /** Sends entries that have no values, such as the opening of a session. */
     void send(Bytes entries, Effects effects) {
         send(null, entries, effects);
     }
@@ -50,7 +51,7 @@ final class Attempts {
 
     /**
      * Counts the refusal of a send, and returns the block that the send carried. Returns null if the send carried no
-     * block, is forgotten, or was already refused.
+     * block, is no longer remembered, or was already refused.
      */
     @Nullable
     Block refuse(long attempt) {

@@ -11,10 +11,10 @@ final class Block {
     final long firstNumber;
     final int count;
 
-    /** The idempotency key of a block of one value; null if it has none. */
+    /** The idempotency key of a block of one value; null if the block has no key. */
     final @Nullable ValueKey key;
 
-    /** The encoded entry, as a submit carries it; empty once the block is released. */
+    /** The encoded entry, as a {@code Submit} message carries it; empty after {@link #release}. */
     Bytes entries;
 
     /** How many of the values were delivered. */
@@ -23,7 +23,7 @@ final class Block {
     /** How often the block was sent. */
     int sends;
 
-    /** How many of the sends may have reached the log: those that were not refused. */
+    /** How many sends of the block were not refused, and so may have reached the log. */
     int attemptsOpen;
 
     long firstAttempt;
@@ -52,7 +52,7 @@ final class Block {
         this.entries = entries;
     }
 
-    /** Records a send of this block, the first or a repeat. */
+    /** Records that this block was sent, for the first time or again. */
     void onSent(long attempt, long nowNanos) {
         if (sends == 0) {
             firstAttempt = attempt;
@@ -79,8 +79,8 @@ final class Block {
     }
 
     /**
-     * Whether sending the block again is useless, because every send was refused and the latest refusal was for its
-     * contents.
+     * Whether sending the block again is useless, because every send was refused and the latest refusal said that the
+     * block is too large or malformed.
      */
     boolean isRejected() {
         return refusal != null && refusal.isOfContents() && isCertainlyNotSubmitted();

@@ -8,8 +8,8 @@ import java.util.random.RandomGenerator;
 final class BlockSender {
 
     /**
-     * The most bytes that are resent at one timeout. The rest is resent at a later timeout, or when these bytes have
-     * arrived.
+     * The most bytes that are resent at one timeout. The remaining blocks are resent at a later timeout, or when the
+     * resent blocks have been decided.
      */
     private static final long RESEND_BURST_BYTES = 256 << 10;
 
@@ -22,11 +22,11 @@ final class BlockSender {
 
     /** Whether a block waits because its last send was refused. */
     private boolean refusedWait;
-    /** Whether a block may have been overtaken since the last check. */
+    /** Whether a block may be lost because, since the last check, a block that was sent later has been decided. */
     private boolean lossSuspected;
     /**
-     * Whether any send of the session was refused for its contents. Only then are the blocks searched for a rejected
-     * one.
+     * Whether any send of the session was refused as too large or malformed. Only then is it worth searching for a
+     * block that can never be delivered.
      */
     private boolean contentsRefused;
 
@@ -45,7 +45,7 @@ final class BlockSender {
         this.window = new SendWindow(settings.window(), random);
     }
 
-    /** The session has ended, and its blocks are forgotten. */
+    /** Resets the sender, because the session has ended and its blocks are forgotten. */
     void reset() {
         refusedWait = false;
         lossSuspected = false;
@@ -63,7 +63,7 @@ final class BlockSender {
         lossSuspected = true;
     }
 
-    /** A send of this block was refused. */
+    /** Records that a proposer refused a send of a block. */
     void onRefused(Block block, long attempt, RefusalReason reason, long nowNanos) {
         block.refusal = reason;
         contentsRefused |= reason.isOfContents();
@@ -91,7 +91,7 @@ final class BlockSender {
         window.reopen();
     }
 
-    /** Whether the oldest block was refused for its contents, so that the session cannot continue. */
+    /** Whether the oldest block was refused as too large or malformed, so that the session cannot continue. */
     boolean isHeadRejected() {
         Block head = outstanding.blocks().peekFirst();
         return head != null && head.isRejected();
@@ -100,7 +100,7 @@ final class BlockSender {
     /**
      * Resends blocks that should have been delivered by now.
      *
-     * @param everything whether to resend a burst of blocks, and not only the oldest
+     * @param everything whether to resend blocks up to {@link #RESEND_BURST_BYTES}, and not only the oldest block
      */
     void resend(boolean everything, long nowNanos, Effects effects) {
         long bytesMax = everything ? RESEND_BURST_BYTES : 1;
@@ -113,7 +113,7 @@ final class BlockSender {
         }
     }
 
-    /** Resends the blocks that later sends have overtaken. */
+    /** Resends each block that counts as lost because a block that was sent later is already decided. */
     void resendOvertaken(long nowNanos, Effects effects) {
         if (!lossSuspected) {
             return;
@@ -126,13 +126,17 @@ final class BlockSender {
         }
     }
 
-    /** Resends the refused blocks and then sends waiting values, as far as the windows allow. */
+    /**
+     * Resends the refused blocks and then sends waiting values, as far as the send window and the session's window
+     * allow.
+     */
     void send(SessionId session, int sessionWindow, int blockBytesMax, long nowNanos, Effects effects) {
         if (!window.isOpen(nowNanos)) {
             return;
         }
         int onTheWay = refusedWait ? resendRefused(nowNanos, effects) : outstanding.sealedValues();
-        // Send no new block after one whose contents were refused, because the new block could never be delivered.
+        // Send no new block after a block that was refused as too large or malformed. Values are delivered in order, so
+        // the new block could never be delivered.
         if (!refusedWait && !(contentsRefused && outstanding.isAnyRejected())) {
             sendNew(session, sessionWindow, onTheWay, blockBytesMax, nowNanos, effects);
         }
@@ -142,17 +146,18 @@ final class BlockSender {
     private int resendRefused(long nowNanos, Effects effects) {
         int onTheWay = 0;
         for (Block block : outstanding.blocks()) {
-            // Buffered blocks do not count against the window. They have arrived and are waiting for the refused
-            // blocks, so they must not hold those back.
+            // Blocks that learners have buffered do not count against the window. They are decided and wait for the
+            // refused blocks, so they must not keep the refused blocks from being resent.
             onTheWay += block.waiting || block.buffered ? 0 : block.count - block.delivered;
         }
         refusedWait = false;
-        // A send whose answer cannot come before the deadline would turn a certain refusal into an unknown outcome.
+        // If the answer to a resend cannot come before the deadline, the resend would only change the outcome from
+        // refused to unknown.
         boolean tooLate = isTooLate(nowNanos);
         for (Block block : outstanding.blocks()) {
             if (block.waiting && !block.isRejected()) {
-                // The oldest block is sent even if the window is full, because later blocks may have arrived, in part
-                // or whole, and be waiting for it.
+                // The oldest block is sent even if the window is full, because later blocks may be decided already, in
+                // part or whole, and cannot be delivered without the oldest block.
                 boolean oldest = block == outstanding.blocks().peekFirst();
                 boolean narrow = !oldest && onTheWay > 0 && onTheWay + block.count > window.values();
                 if (narrow || tooLate && block.isCertainlyNotSubmitted()) {
@@ -190,13 +195,13 @@ final class BlockSender {
         timer.sent(nowNanos);
     }
 
-    /** When the send window opens, if something waits for it; {@link Long#MAX_VALUE} otherwise. */
+    /** Returns when the pause after a refusal ends, if values wait to be sent; {@link Long#MAX_VALUE} otherwise. */
     long nextDeadlineNanos(long lastRoundNanos) {
         boolean waits = refusedWait || outstanding.waitingValues() > 0;
         return waits && window.closedUntilNanos() > lastRoundNanos ? window.closedUntilNanos() : Long.MAX_VALUE;
     }
 
-    /** How many values may be on their way. */
+    /** How many values may be in flight at once. */
     int windowValues() {
         return window.values();
     }

@@ -44,20 +44,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The client opens sessions, numbers values, sends them in blocks, resends them, and gives each value its outcome. It
- * has a learner of its own, from which it learns what is delivered. It is specified in {@code docs/protocol.md},
- * "Sessions" and "Clients".
+ * has a learner of its own, from which it learns what is delivered. The client's behavior is specified in
+ * {@code docs/protocol.md}, "Sessions" and "Clients".
  *
  * <p>A client has one or more <i>lanes</i>. Each lane has one session at a time, and its values are delivered in the
  * order in which they were submitted. There is no order between lanes. A value is identified by its lane and its
  * <i>serial</i>. The serials of a lane count from 1 without a gap, across sessions.
  *
- * <p>A client that was given no value for {@link ClientSettings#idleNanos} leaves. It closes its sessions and its
- * learner deregisters, so that acceptors need not send it the decisions for other clients. The next value brings it
- * back.
+ * <p>A client that was given no value for {@link ClientSettings#idleNanos} leaves. It closes its sessions, and its
+ * learner deregisters, so that acceptors stop sending it the votes for other clients' values. The client returns when
+ * it is given the next value.
  */
 public final class Client implements Role {
 
-    /** How long to wait before a new learner is started, after the former one had to stop. */
+    /** How long to wait before a new learner is started, after the former learner had to stop. */
     private static final long LEARNER_RESTART_NANOS = 1_000_000_000L;
 
     private final ClientSettings settings;
@@ -80,14 +80,14 @@ public final class Client implements Role {
     private boolean away;
     private boolean follows;
     /**
-     * Whether a lane without a session opens one. It is false after the client has left, until the next value, because
-     * reads need no session.
+     * Whether lanes without a session should open a session. After an idle client has left, this is false until the
+     * next value is submitted, because reads need no session.
      */
     private boolean submits = true;
     private long usedNanos;
 
     /**
-     * Makes a client that is not started.
+     * Creates a client, without starting it.
      *
      * @param random draws the nonces of sessions and the random waits
      */
@@ -145,16 +145,16 @@ public final class Client implements Role {
     }
 
     /**
-     * Sets whether the application follows the log. If it does, every instance from {@link #next} on is output as
-     * {@link Decided}. If the learner has to restart, {@link LearnerStarted} says where the output continues. A client
-     * whose application follows the log does not leave.
+     * Sets whether the application follows the log, which means that it reads every instance. If so, every instance
+     * from {@link #next} on is output as {@link Decided}. If the learner has to restart, {@link LearnerStarted} says
+     * where the output continues. A client whose application follows the log keeps its sessions even when idle.
      */
     public void follow(boolean followed) {
         follows = followed;
         learner.showDecided(followed);
     }
 
-    /** The instance that the client's learner delivers next; 0 while it does not know where it begins. */
+    /** The instance that the client's learner delivers next; 0 while the learner has not found its first instance. */
     public long next() {
         return learnerStarted ? learner.delivered() + 1 : 0;
     }
@@ -165,10 +165,11 @@ public final class Client implements Role {
     }
 
     /**
-     * Takes values, all or none. They are sent at the end of the round; each gets its outcome as a {@link ClientOutput}.
+     * Takes either all of the values or none. The values are sent at the end of the round, and each value gets its
+     * outcome as a {@link ClientOutput}.
      *
      * @param lane the lane, from 0
-     * @param values the values in order, at least one; not to be changed afterwards
+     * @param values the values in order, at least one; the caller must not change them afterwards
      */
     public Admission submit(int lane, List<Bytes> values, long nowNanos) {
         return admitted(lanes.get(lane).submit(values, null, nowNanos), nowNanos);
@@ -180,7 +181,7 @@ public final class Client implements Role {
      * differ.
      *
      * @param lane the lane, from 0
-     * @param value the value; not to be changed afterwards
+     * @param value the value; the caller must not change it afterwards
      */
     public Admission submit(int lane, ValueKey key, Bytes value, long nowNanos) {
         return admitted(lanes.get(lane).submit(List.of(value), key, nowNanos), nowNanos);
@@ -308,7 +309,7 @@ public final class Client implements Role {
         }
         for (int i = 0; i < lanes.size(); i++) {
             if (!lanes.get(i).isIdle()) {
-                // A value without an outcome keeps the client from leaving; so does a session that is being opened or closed.
+                // The client must not leave while a value has no outcome, or while a session is being opened or closed.
                 usedNanos = nowNanos;
                 return false;
             }
@@ -466,8 +467,8 @@ public final class Client implements Role {
     }
 
     /**
-     * Gives up all sessions, because without a learner the client cannot see their outcomes. A new learner later begins
-     * at the present.
+     * Gives up all sessions, because without a learner the client cannot see their outcomes. A new learner is started
+     * later, and skips the instances that are decided by then.
      */
     private void onLearnerStopped(long nowNanos, Effects effects) {
         learnerStarted = false;

@@ -1,6 +1,9 @@
 package io.synod.client;
 
-/** Counts events as they happen; {@link ClientStats} says what each means. Only the loop's thread may use it. */
+/**
+ * Counts a client's events. {@link ClientStats} says what each counter means. Only the event loop's thread may use this
+ * class.
+ */
 final class ClientCounters {
 
     private long submitted;

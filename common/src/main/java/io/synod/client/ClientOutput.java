@@ -4,13 +4,14 @@ import io.synod.protocol.SessionId;
 import io.synod.role.Output;
 
 /**
- * The outcomes of submitted values, for ranges of serials. Each serial gets exactly one of {@link Decided},
- * {@link Refused} and {@link Unknown}. Within a lane, outcomes come in the order of the serials. The exception is a
- * value with an idempotency key, whose outcome comes whenever it is known.
+ * The outcomes of submitted values. An outcome covers a range of serials, which count the values of a lane from 1. Each
+ * value gets exactly one of {@link Decided}, {@link Refused} and {@link Unknown}. Within a lane, outcomes come in the
+ * order of the serials. The exception is a value with an idempotency key, whose outcome may come later than the
+ * outcomes of later values.
  */
 public sealed interface ClientOutput extends Output {
 
-    /** The lane: which of the client's concurrent sessions, from 0. */
+    /** The index of the lane, from 0. A lane is an ordered sequence of the client's values, with its own session. */
     int lane();
 
     /**
@@ -21,9 +22,10 @@ public sealed interface ClientOutput extends Output {
      * @param firstSerial the serial of the first value
      * @param count how many values, 1 or more
      * @param instance the instance that delivered them
-     * @param firstIndex the first value's index among the deliveries of that instance, from 0; the other values follow
-     *     it. It is below 0 if other clients' values precede it and no learner said how many
-     * @param latencyNanos from the submit call to now, in nanoseconds
+     * @param firstIndex the first value's index among the deliveries of that instance, from 0. The other values have
+     *     the following indexes. It is below 0 if other clients' values come first in the instance, and no learner said
+     *     how many they are
+     * @param latencyNanos the time from the submit call to now, in nanoseconds
      */
     record Decided(int lane, long firstSerial, int count, long instance, int firstIndex, long latencyNanos)
             implements ClientOutput {
@@ -41,7 +43,7 @@ public sealed interface ClientOutput extends Output {
     record Refused(int lane, long firstSerial, int count, RefusalReason reason) implements ClientOutput {}
 
     /**
-     * Values may be in the log, or may still be decided.
+     * The outcome of some values is unknown. They may be in the log already, or may still be decided.
      *
      * @param lane the lane
      * @param firstSerial the serial of the first value
@@ -55,6 +57,6 @@ public sealed interface ClientOutput extends Output {
     /** A session was opened, so the lane's values are sent from now on. */
     record SessionOpened(int lane, SessionId session) implements ClientOutput {}
 
-    /** A session has ended, or was given up; the lane opens another by itself. */
+    /** A session has ended, or was given up; the lane opens a new session automatically. */
     record SessionLost(int lane, SessionId session) implements ClientOutput {}
 }

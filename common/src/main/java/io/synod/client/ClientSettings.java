@@ -13,22 +13,24 @@ import io.synod.role.SettingRange;
  * @param layout the cluster
  * @param learner the settings of the learner inside the client
  * @param proposer the id of the proposer to begin with
- * @param lanes how many sessions to have at once; each has its own order and its own window
- * @param window how many values a lane may have in blocks and not delivered, up to
+ * @param lanes how many sessions to have at once; each session belongs to a lane, which has its own order of values and
+ *     its own window
+ * @param window how many values a lane may have sent that are not delivered yet; at most the window of
  *     {@link SessionLimits#FLOOR}
- * @param windowBytes how many bytes a lane may have in blocks and not delivered; one block may exceed it
+ * @param windowBytes how many bytes a lane may have sent that are not delivered yet; one block may exceed this limit
  * @param queueValuesMax how many values a lane may have waiting for room in the window
- * @param queueBytesMax how many bytes a lane may have waiting; one value may exceed it
- * @param blockBytesMax how long a block of several values may be, so that a submit fits into a datagram; links allow
- *     {@linkplain io.synod.role.Links#batchBytes more}
- * @param valueBytesMax how long a value may be
+ * @param queueBytesMax how many bytes a lane may have waiting; a single value may exceed this limit
+ * @param blockBytesMax how many bytes a block of several values may have, so that its message fits into a datagram;
+ *     links allow {@linkplain io.synod.role.Links#batchBytes larger blocks}
+ * @param valueBytesMax how many bytes a value may have
  * @param deadlineNanos how long a value waits for its outcome at most; {@link Long#MAX_VALUE} for no limit
- * @param idleNanos after how long without a value the client leaves; {@link Long#MAX_VALUE} for never
+ * @param idleNanos after how long without a value the client closes its sessions and deregisters;
+ *     {@link Long#MAX_VALUE} for never
  * @param resendNanosMin the shortest time before something is sent again
  * @param resendNanosMax the longest time before something is sent again
- * @param locates whether configured learners are asked for an index that the client cannot know; the outcome waits for
- *     their answer
- * @param leaderTimeoutNanos after how long without a leader's heartbeat the proposers elect another
+ * @param locates whether the client asks a configured learner for a value's index when it cannot know the index itself;
+ *     the value's outcome then waits for the answer
+ * @param leaderTimeoutNanos after how long without a leader's heartbeat the proposers elect a new leader
  */
 public record ClientSettings(
         ClusterLayout layout,
@@ -70,8 +72,8 @@ public record ClientSettings(
     }
 
     /**
-     * Returns the defaults: one session, a window of 8,192 values, a deadline of 10 s, no leaving when idle, and
-     * resends after 20 ms to 1 s.
+     * Returns the defaults: one session, a window of 8,192 values, a deadline of 10 s, sessions that stay open when the
+     * client is idle, and resends after 20 ms to 1 s.
      */
     public static ClientSettings of(ClusterLayout layout, Quorums quorums) {
         return new ClientSettings(
@@ -99,28 +101,28 @@ public record ClientSettings(
                 leaderTimeoutNanos);
     }
 
-    /** The proposer to begin with. */
+    /** Returns a copy that begins with the given proposer. */
     public ClientSettings withProposer(int value) {
         return new ClientSettings(layout, learner, value, lanes, window, windowBytes, queueValuesMax, queueBytesMax,
                 blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax, locates,
                 leaderTimeoutNanos);
     }
 
-    /** How many sessions to have at once. */
+    /** Returns a copy with the given number of lanes, each of which has its own session. */
     public ClientSettings withLanes(int value) {
         return new ClientSettings(layout, learner, proposer, value, window, windowBytes, queueValuesMax, queueBytesMax,
                 blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax, locates,
                 leaderTimeoutNanos);
     }
 
-    /** How much may be sent and not delivered, in each lane. */
+    /** Returns a copy with new limits on the values and bytes that each lane has sent but that are not delivered. */
     public ClientSettings withWindow(int values, long bytes) {
         return new ClientSettings(layout, learner, proposer, lanes, values, bytes, queueValuesMax, queueBytesMax,
                 blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax, locates,
                 leaderTimeoutNanos);
     }
 
-    /** How much may wait, in each lane. */
+    /** Returns a copy with new limits on the values and bytes that may wait in each lane before they are sent. */
     public ClientSettings withQueue(int valuesMax, long bytesMax) {
         return new ClientSettings(layout, learner, proposer, lanes, window, windowBytes, valuesMax, bytesMax,
                 blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax, locates,

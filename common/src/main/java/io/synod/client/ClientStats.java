@@ -1,18 +1,19 @@
 package io.synod.client;
 
 /**
- * A snapshot of a client's counters, which count from its start.
+ * The values of a client's counters at one moment. The counters start at 0 when the client starts.
  *
- * @param submitted values taken
+ * @param submitted values that the client took from submit calls
  * @param decided values whose outcome is decided
  * @param refused values whose outcome is refused
  * @param unknown values whose outcome is unknown
  * @param late values that were delivered after their outcome had been reported as unknown
  * @param repeated values that the client's learner delivered a second time, which breaks rule S8
- * @param resent values sent again, once for each time
+ * @param resent values that were sent again; a value counts once for each resend
  * @param timeouts resend timeouts
- * @param refusals submits that were refused
- * @param proposerMoves how often another proposer was chosen after silence, or a change of leader
+ * @param refusals {@code Submit} messages that a proposer refused
+ * @param proposerMoves how often the client chose a proposer anew, because its proposer was silent or the leader
+ *     changed
  * @param sessionsLost sessions that ended, or were given up, while the client still wanted them
  */
 public record ClientStats(

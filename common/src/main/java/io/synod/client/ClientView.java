@@ -8,14 +8,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client's state at one time.
  *
- * @param away whether it has left because it had nothing to do; the next value brings it back
- * @param proposer the id of the proposer it sends to
- * @param leader the id of the proposer that leads, as far as the client knows; -1 if it knows none
+ * @param away whether the client has closed its sessions and deregistered because it was idle; it returns with the next
+ *     value
+ * @param proposer the id of the proposer that the client sends to
+ * @param leader the id of the proposer that leads, as far as the client knows; -1 if it knows no leader
  * @param roundTripNanos the smoothed time from a send to its delivery, in nanoseconds; 0 if not measured yet
- * @param resendNanos after how long it sends again, in nanoseconds
- * @param lanes the sessions
- * @param counts what it counted since it started
- * @param learner the learner inside it
+ * @param resendNanos how long the client waits before a resend, in nanoseconds
+ * @param lanes the state of each lane and of its session
+ * @param counts the client's counters
+ * @param learner the state of the learner inside the client
  */
 public record ClientView(
         boolean away,
@@ -32,13 +33,13 @@ public record ClientView(
     }
 
     /**
-     * One session, and what is on its way in it.
+     * The state of one lane: its session, and the values that are not delivered yet.
      *
      * @param state the state of the session
      * @param session the session, or null if none is open
      * @param waiting values that were not sent yet
      * @param sent values that were sent and not delivered
-     * @param sendWindow how many values may be on their way
+     * @param sendWindow how many values may be in flight at once
      */
     public record LaneView(String state, @Nullable SessionId session, int waiting, int sent, int sendWindow) {}
 }

@@ -27,14 +27,14 @@ final class Lane {
 
     /** The state of the lane's session. */
     enum State {
-        /** The lane has no session, and has not asked for one. */
+        /** The lane has no session, and has not asked for a session. */
         IDLE,
         /** An opening entry was sent. */
         OPENING,
         OPEN,
         /**
-         * The session cannot continue. A closing entry was sent, after which it is certain which of its values were
-         * delivered.
+         * The session cannot continue. A closing entry was sent. Once that entry is delivered, the client knows for
+         * certain which values of the session were delivered.
          */
         CLOSING
     }
@@ -103,7 +103,7 @@ final class Lane {
         return nonceLow;
     }
 
-    /** How many values would be taken now. */
+    /** Returns how many more values the lane's queue can take now. */
     private int room() {
         return outstanding.waitingBytes() >= settings.queueBytesMax()
                 ? 0
@@ -147,7 +147,7 @@ final class Lane {
     }
 
     /**
-     * The session has ended.
+     * Handles the end of the session, and gives the values that were sent in it their outcomes.
      *
      * @param certain whether it is certain that no further value of the session is delivered
      */
@@ -161,7 +161,10 @@ final class Lane {
         reset();
     }
 
-    /** The client has begun in another log. No session is open then, so every value without an outcome waits. */
+    /**
+     * Refuses the waiting appends, because the client's learner has restarted in another log. No session is open at
+     * that point, so every value without an outcome is still waiting to be sent.
+     */
     void onOtherLog(Effects effects) {
         if (outstanding.blocks().isEmpty()) {
             outstanding.refuseWaitingAppends(effects);
@@ -193,8 +196,8 @@ final class Lane {
     }
 
     /**
-     * Asks a configured learner for a run's index, or for the value of its key, which the client's learner cannot know.
-     * Returns null if there is nothing to ask.
+     * Asks a configured learner for a fact that the client's own learner cannot know: the index of a run's first value,
+     * or which value was delivered under the run's idempotency key. Returns null if there is nothing to ask.
      */
     private Locator.@Nullable Question ask(Run run, long instance, LogId logId, long nowNanos) {
         ValueKey key = outstanding.nextKey();
@@ -208,8 +211,8 @@ final class Lane {
     }
 
     /**
-     * Returns until when the next outcome waits for a learner's answer: the value's deadline, but at least
-     * {@link Locator#GIVE_UP_NANOS} from now.
+     * Returns the time at which to stop waiting for a learner's answer about a key. That time is the value's deadline,
+     * but at least {@link Locator#GIVE_UP_NANOS} from now.
      */
     private long giveUpNanos(long nowNanos) {
         return settings.deadlineNanos() == Long.MAX_VALUE
@@ -233,12 +236,12 @@ final class Lane {
         }
     }
 
-    /** A send of this block was refused. */
+    /** Records that a proposer refused a send of a block. */
     void onRefused(Block block, long attempt, RefusalReason reason, long nowNanos) {
         sender.onRefused(block, attempt, reason, nowNanos);
     }
 
-    /** A send without values was refused. */
+    /** Records that a proposer refused a send without values, such as the opening or closing of a session. */
     void onControlRefused(RefusalReason reason, long nowNanos) {
         if (state == State.OPENING || state == State.CLOSING) {
             timer.dueBy(sender.holdOff(reason, nowNanos));
@@ -270,8 +273,8 @@ final class Lane {
     }
 
     /**
-     * Postpones the timer, because the oldest block's timeout begins only when the link has brought the block to the
-     * proposer.
+     * Postpones the resend timer, because the oldest block's timeout begins only when the link has carried the block to
+     * the proposer.
      */
     private void waitForLink(long nowNanos) {
         Block head = outstanding.blocks().peekFirst();
@@ -345,7 +348,7 @@ final class Lane {
         return deadline;
     }
 
-    /** Gives the outcomes that need not wait for an index any more. */
+    /** Outputs the outcomes that no longer wait for a learner's answer. */
     void releaseOutcomes(Effects effects) {
         outstanding.outcomes().release(effects);
     }
@@ -372,7 +375,7 @@ final class Lane {
         return state == State.OPEN && outstanding.isEmpty() && outstanding.outcomes().isEmpty();
     }
 
-    /** Closes the session because the idle client leaves. The next session is opened when the client is back. */
+    /** Closes the session because the client is idle. The lane opens a new session after the client's next value. */
     void leave(Effects effects) {
         onStop(effects);
         outstanding.endSession(session, true, effects);

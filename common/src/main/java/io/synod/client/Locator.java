@@ -16,13 +16,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks configured learners what the learner inside this client cannot know: the index of a run, and the value that was
- * delivered under an idempotency key. Each question is repeated after growing waits, for a bounded time. If no answer
- * comes, the result is unknown.
+ * Asks configured learners for facts that the learner inside this client cannot know: the index of a {@code Run}'s
+ * first value, and which value was delivered under an idempotency key. Each question is repeated after growing waits,
+ * for a bounded time. If no answer comes, the result is unknown.
  */
 final class Locator {
 
-    /** How long an outcome is deferred at most for its index. */
+    /** The longest time that an outcome waits for a learner to supply its index. */
     static final long GIVE_UP_NANOS = 400_000_000L;
 
     private static final long WAIT_NANOS_MIN = 5_000_000L;
@@ -33,7 +33,7 @@ final class Locator {
     /**
      * Where the value of a key was delivered.
      *
-     * @param value its digest
+     * @param value the digest of the value
      */
     record Delivery(long instance, int index, Digest value) {}
 
@@ -57,17 +57,17 @@ final class Locator {
             this.nextNanos = askedNanos;
         }
 
-        /** Whether it is answered, or given up. */
+        /** Whether the question is finished, because an answer came or the client stopped waiting for an answer. */
         boolean isAnswered() {
             return answered;
         }
 
-        /** The index of the run's first value; below 0 if it stays unknown. */
+        /** The index of the run's first value; below 0 if no learner has supplied the index. */
         int index() {
             return index;
         }
 
-        /** What was delivered under the key; null if it stays unknown. */
+        /** The position and digest of the value that was delivered under the key; null if they are unknown. */
         @Nullable
         Delivery delivery() {
             return delivery;
@@ -104,8 +104,8 @@ final class Locator {
     }
 
     /**
-     * Asks, until {@code giveUpNanos}, which value was delivered under a key. It is called when a value with that key
-     * has had its turn in its session.
+     * Asks, until {@code giveUpNanos}, which value was delivered under a key. It is called when the session has reached
+     * the number of a value with that key.
      */
     Question askKey(
             LogId logId, long instance, SessionId session, long number, Digest key, long nowNanos, long giveUpNanos) {
@@ -142,7 +142,9 @@ final class Locator {
         }
     }
 
-    /** Gives up the questions about logs other than the present one, because no learner answers those any more. */
+    /**
+     * Gives up the questions about logs other than the present one, because no learner answers such questions any more.
+     */
     void useLog(LogId present) {
         open.values().removeIf(question -> {
             question.answered |= !question.logId.equals(present);

@@ -20,8 +20,8 @@ final class LossDetector {
         if (block.sends == 1) {
             resendTimeout.onSample(elapsedNanos);
         }
-        // It is unknown which of several sends was decided. If the last send is too recent for a round trip, it was an
-        // earlier one.
+        // The client cannot tell which of several sends was decided. If the last send is too recent to have made a
+        // round trip, an earlier send was decided.
         boolean wasLast = block.sends == 1 || elapsedNanos >= resendTimeout.srttNanos() / 2;
         newestDecided = Math.max(newestDecided, wasLast ? block.lastAttempt : block.firstAttempt);
     }

@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Outputs the outcomes of a lane in the order of the serials, and counts them. An outcome whose index is still being
- * asked for is deferred, and so are all outcomes after it. {@link Locator} bounds that wait. A value with an
+ * Outputs the outcomes of a lane in the order of the serials, and counts them. While a learner is being asked for an
+ * outcome's index, that outcome and all later outcomes are deferred. {@link Locator} bounds that wait. A value with an
  * idempotency key may have been delivered elsewhere in the log, so its outcome depends on a learner's answer. Other
  * outcomes do not wait for that answer.
  */
@@ -28,7 +28,7 @@ final class Outcomes {
         this.counters = counters;
     }
 
-    /** Gives an outcome that is complete. */
+    /** Outputs an outcome that needs no answer from a learner, or queues it behind the deferred outcomes. */
     void give(ClientOutput outcome, Effects effects) {
         if (deferred.isEmpty()) {
             output(outcome, effects);
@@ -38,7 +38,7 @@ final class Outcomes {
     }
 
     /**
-     * Gives an outcome as soon as its index is known, or known to stay unknown.
+     * Outputs an outcome as soon as a learner has supplied its index, or the client has stopped asking for the index.
      *
      * @param offset how many places the outcome's first value comes after the value whose index was asked for
      */
@@ -48,9 +48,9 @@ final class Outcomes {
     }
 
     /**
-     * Gives the outcome of a value with a key as soon as it is known which value was delivered under the key.
+     * Outputs the outcome of a value with a key as soon as a learner says which value was delivered under the key.
      *
-     * @param outcome the outcome if the value was delivered in its own turn
+     * @param outcome the outcome if this value is the first value under its key
      * @param unknown the outcome if no learner answers
      */
     void giveKeyed(
@@ -63,7 +63,7 @@ final class Outcomes {
         release(effects);
     }
 
-    /** Gives the deferred outcomes whose questions are answered. */
+    /** Outputs the deferred outcomes whose questions are answered. */
     void release(Effects effects) {
         for (Deferred first = deferred.peekFirst(); first != null; first = deferred.peekFirst()) {
             if (first.question != null && !first.question.isAnswered()) {
@@ -81,7 +81,7 @@ final class Outcomes {
         }
     }
 
-    /** Gives all deferred outcomes with what is known so far, because no more answers will come. */
+    /** Outputs all deferred outcomes with what is known so far, because no more answers will come. */
     void releaseAll(Effects effects) {
         for (Deferred next = deferred.pollFirst(); next != null; next = deferred.pollFirst()) {
             output(located(next), effects);
@@ -114,9 +114,9 @@ final class Outcomes {
     }
 
     /**
-     * Derives the outcome of a value with a key from the learner's answer. If the key's value was delivered before this
-     * value's turn, or in the same instance, the key was remembered with that value when the turn came. If it was
-     * delivered later, the key was forgotten in between, and this value's outcome is unknown.
+     * Derives the outcome of a value with a key from the learner's answer, which says where the key's value was
+     * delivered. The answer counts if it names the instance in which the session reached this value, or an earlier
+     * instance. If it names a later instance, the key was forgotten in between, and this value's outcome is unknown.
      */
     private ClientOutput judged(Keyed keyed) {
         ClientOutput.Decided outcome = keyed.outcome;

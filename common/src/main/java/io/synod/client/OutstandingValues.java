@@ -22,9 +22,9 @@ final class OutstandingValues {
     /**
      * The position of a delivered run.
      *
-     * @param session its session
-     * @param instance the instance in which its turn came
-     * @param firstIndex the index of its first value; below 0 if it is not known
+     * @param session the run's session
+     * @param instance the instance in which the session reached the run's numbers
+     * @param firstIndex the index of the run's first value; below 0 if the index is not known
      * @param question the question that a configured learner was asked about the run; null if there was nothing to ask
      */
     record Place(SessionId session, long instance, int firstIndex, Locator.@Nullable Question question) {}
@@ -39,8 +39,8 @@ final class OutstandingValues {
     /** The submit calls with a value that is not in a block yet, oldest first. */
     private final ArrayDeque<Submission> waiting = new ArrayDeque<>();
     /**
-     * The blocks, by number. Blocks whose outcome was already reported as unknown stay here, because later numbers
-     * cannot be delivered without them.
+     * The undelivered blocks, in the order of their values' numbers. A block stays here even after its outcome was
+     * reported as unknown, because later blocks cannot be delivered without it.
      */
     private final ArrayDeque<Block> blocks = new ArrayDeque<>();
 
@@ -101,7 +101,7 @@ final class OutstandingValues {
         return blocks;
     }
 
-    /** Whether there is a block that is useless to send again. */
+    /** Whether any block was refused as too large or malformed, so that resending that block is useless. */
     boolean isAnyRejected() {
         for (Block block : blocks) {
             if (block.isRejected()) {
@@ -166,7 +166,10 @@ final class OutstandingValues {
         return block;
     }
 
-    /** The idempotency key of the value that is delivered next; null if it has none, or nothing is outstanding. */
+    /**
+     * The idempotency key of the value that is delivered next; null if that value has no key, or nothing is
+     * outstanding.
+     */
     @Nullable
     ValueKey nextKey() {
         Block block = blocks.peekFirst();
@@ -174,7 +177,7 @@ final class OutstandingValues {
     }
 
     /**
-     * Gives delivered values their outcomes. Returns false if they are not the next values that this client sealed,
+     * Gives delivered values their outcomes. Returns false if the values are not the next values in this lane's blocks,
      * which means that the log has more values of the session than the client sent.
      */
     boolean deliver(long firstNumber, int count, Place place, long nowNanos, Effects effects) {
@@ -206,7 +209,7 @@ final class OutstandingValues {
     /**
      * Records that values were decided, and that learners buffer them until the lower numbers are decided too.
      *
-     * @return whether they include a block that was not yet known to be decided
+     * @return whether the values include a block that was not yet known to be decided
      */
     boolean buffer(long firstNumber, int count, long nowNanos) {
         boolean any = false;
@@ -227,7 +230,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Gives their outcome to the next delivered values that belong to one submit call, and returns how many they are.
+     * Gives an outcome to the next delivered values, up to the end of their submit call, and returns how many values it
+     * handled.
      */
     private int complete(Block block, int most, Place place, int offset, long nowNanos, Effects effects) {
         Submission submission = submissions.peekFirst();
@@ -300,8 +304,9 @@ final class OutstandingValues {
     }
 
     /**
-     * Settles all blocks because the session has ended. If it is {@code certain} that nothing more is delivered, their
-     * values are refused. Otherwise the outcome of values that may have reached the log is unknown.
+     * Gives the values of all blocks their outcomes, because the session has ended. If it is {@code certain} that
+     * nothing more is delivered, the values are refused. Otherwise the outcome of values that may have reached the log
+     * is unknown.
      */
     void endSession(SessionId session, boolean certain, Effects effects) {
         for (Block block : blocks) {
@@ -325,8 +330,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Gives the outcome refused or unknown to those values of a block that have no outcome yet and a serial below
-     * {@code endSerial}.
+     * Gives an outcome to the values of a block that have no outcome yet and whose serials are below {@code endSerial}.
+     * The values are refused for {@code reason}, or their outcome is unknown if {@code reason} is null.
      */
     private void settle(
             Block block, long endSerial, @Nullable RefusalReason reason, SessionId session, Effects effects) {
@@ -364,7 +369,11 @@ final class OutstandingValues {
         }
     }
 
-    /** Refuses the waiting values up to the last append among them, because its positions may be of the log that has just ended, and the new log may have no streams (rules T11, T12). Outcomes keep their order, so the values before it are refused too. */
+    /**
+     * Refuses the waiting appends after the client has changed to another log. An append may name positions of the
+     * former log, and the new log may not support streams (rules T11, T12). Outcomes must keep their order, so all
+     * waiting values before the last append are refused too.
+     */
     void refuseWaitingAppends(Effects effects) {
         long endSerial = 0;
         for (Submission submission : waiting) {
@@ -380,7 +389,7 @@ final class OutstandingValues {
         return oldest == null ? nextSerial : oldest.firstSerial + oldest.completed;
     }
 
-    /** The oldest {@code count} serials have their outcome now. */
+    /** Records that the oldest {@code count} values without an outcome have been given their outcomes. */
     private void advance(int count) {
         int left = count;
         while (left > 0) {

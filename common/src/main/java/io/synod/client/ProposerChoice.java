@@ -17,8 +17,8 @@ import java.util.Arrays;
 /**
  * Chooses the proposer that the client sends to. It follows the leader that the proposers' hints and the acceptors'
  * beacons name, and chooses another proposer when the chosen one is silent. A silent proposer is then avoided for a
- * while, because it may be the leader and yet be out of this client's reach. A new election of that proposer overrides
- * this.
+ * while, because it may be the leader and yet be out of this client's reach. The client returns to that proposer at
+ * once if it is newly elected.
  */
 final class ProposerChoice {
 
@@ -61,14 +61,17 @@ final class ProposerChoice {
         links = newLinks;
     }
 
-    /** Returns how long a block of several values may be, given what fits into a datagram; in bytes. */
+    /**
+     * Returns how many bytes a block of several values may have. {@code datagramShare} is the size of a block that fits
+     * into one datagram.
+     */
     int blockBytes(int datagramShare) {
         return links.batchBytes(node(), datagramShare);
     }
 
     /**
-     * Returns until when a block must not be resent, because a link has been carrying it. The result is now or earlier
-     * if that wait is over, or if links are not used.
+     * Returns the earliest time at which to resend a block that was given to a link. The result is {@code nowNanos} or
+     * earlier if the block may be resent now, or if links are not used.
      *
      * @param bytes how many bytes the lane has sent that are not delivered
      */
@@ -93,7 +96,7 @@ final class ProposerChoice {
         }
     }
 
-    /** The proposer after the chosen one, in turn. */
+    /** Returns the id of the next proposer after the chosen proposer, wrapping around after the highest id. */
     private int next() {
         int id = current;
         do {
@@ -122,8 +125,8 @@ final class ProposerChoice {
     }
 
     /**
-     * Counts the changes of proposer, and the new leaderships of the chosen proposer. After each of them, the
-     * outstanding blocks must be resent.
+     * Returns how often the client has chosen a proposer because of silence or of a new leader. A new ballot of the
+     * same proposer counts too. Whenever this count rises, the outstanding blocks must be resent.
      */
     long moves() {
         return moves;
@@ -135,8 +138,8 @@ final class ProposerChoice {
     }
 
     /**
-     * Handles a hint from a proposer that forwarded a submit to the leader. That submit need not be resent, and later
-     * submits go to the leader.
+     * Handles a hint from a proposer that forwarded a {@link Submit} to the leader. That message need not be resent,
+     * and later messages go to the leader.
      */
     void onHint(int from, int leaderId, long nowNanos) {
         if (!isProposer(leaderId)) {
@@ -150,8 +153,8 @@ final class ProposerChoice {
     }
 
     /**
-     * Handles a refused submit. After the pause that follows each refusal, the submit goes to the leader that the
-     * proposer named, or to the next proposer if there is no leader.
+     * Handles a refused {@link Submit}. After the pause that follows each refusal, the client resends to the leader
+     * that the proposer named, or to the next proposer if there is no leader.
      */
     void onRefused(int from, SubmitRefused.Reason reason, int leaderId, long nowNanos) {
         if (from != current) {
@@ -178,15 +181,15 @@ final class ProposerChoice {
         boolean first = leaderBallot.equals(Ballot.NONE);
         leaderBallot = ballot;
         leader = ballot.proposerId();
-        // A new leader is chosen even if it was silent before, because it did not lead then. Even if it is already the
-        // chosen proposer, the client resends, because the proposer has forgotten what it received before this
-        // leadership.
+        // Choose a new leader even if that proposer was silent before, because it was not the leader then. Resend even
+        // if the new leader is already the chosen proposer, because it has forgotten the values that it received before
+        // this ballot.
         if (leader != current || !first) {
             moveTo(leader, nowNanos);
         }
     }
 
-    /** A resend timeout has passed. Chooses another proposer if the chosen one has been silent for long enough. */
+    /** Handles a resend timeout. Chooses another proposer if the current proposer has been silent for long enough. */
     void onTimeout(long nowNanos, long timeoutNanos) {
         if (layout.proposerIds().count() == 1
                 || nowNanos - answeredNanos < Math.max(leaderTimeoutNanos / 2, 3 * timeoutNanos)) {

@@ -3,8 +3,10 @@ package io.synod.client;
 import io.synod.protocol.message.SubmitRefused;
 
 /**
- * Says why a value is certainly not delivered, now or later. Except for {@link #SESSION_ENDED}, {@link #KEY_OF_ANOTHER_VALUE} and {@link #CONFLICT} the value is
- * not in the log and never will be. The library, the command line, HTTP and the WebSocket each translate this one type for their users.
+ * Says why a value is certainly not delivered, now or later. With {@link #SESSION_ENDED}, {@link #KEY_OF_ANOTHER_VALUE}
+ * and {@link #CONFLICT} the value may be in the log, but learners skip it. With every other reason the value is not in
+ * the log and never will be. The library, the command line, HTTP and the WebSocket each translate these reasons for
+ * their users.
  */
 public enum RefusalReason {
     /** The proposers or the acceptors had no room before the value's deadline. */
@@ -15,21 +17,28 @@ public enum RefusalReason {
     TOO_LARGE,
     /** The proposers did not understand the value's entry. */
     MALFORMED,
-    /** The value was not sent before its deadline, because no session was open or the window was full. Or it waited with an append while the log changed (rule T11). */
+    /**
+     * The value was not sent before its deadline, because no session was open or the window was full. This reason is
+     * also given when the client changes to another log, to the waiting appends and to the values that wait before them
+     * (rule T11).
+     */
     NOT_SENT,
-    /** Its session ended in the log first: the value may be in the log, but no learner delivers it. */
+    /**
+     * The value's session ended before the value was delivered. The value may be in the log, but no learner delivers
+     * it.
+     */
     SESSION_ENDED,
-    /** Its idempotency key is remembered with another value. */
+    /** A different value was already delivered under the value's idempotency key. */
     KEY_OF_ANOTHER_VALUE,
     /** The value is an append, and one of its conditions failed or one of its consumers could not be moved. */
     CONFLICT,
 
-    /** Too many values waited at the client, which did not take this one. */
+    /** The client did not take the value, because too many values were already waiting. */
     QUEUE_FULL,
     /** The client node has stopped or failed, and did not take the value. */
     NOT_RUNNING;
 
-    /** Whether a value's own bytes are refused, so that it is useless to send them again. */
+    /** Whether the value was refused as too large or malformed, so that sending it again is useless. */
     boolean isOfContents() {
         return this == TOO_LARGE || this == MALFORMED;
     }

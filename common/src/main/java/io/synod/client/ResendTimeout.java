@@ -33,12 +33,12 @@ final class ResendTimeout {
 
     /**
      * Returns how long to wait before a resend, after {@code timeouts} timeouts in a row. An overloaded proposer says
-     * that it is overloaded, so silence is taken for loss at first, and the waits after the first timeout are short.
-     * Only when the silence has lasted for seconds do the waits double, up to the upper bound.
+     * that it is overloaded, so the client at first assumes that silence means a lost message, and the waits after the
+     * first timeout are short. The waits double, up to the upper bound, only after the silence has lasted for seconds.
      */
     long nanosAfter(int timeouts) {
-        // Wait longer until the first measurement: the first send may meet a challenge, a cold start or a distant
-        // network.
+        // Wait longer while no round trip has been measured. The first send may be delayed by a node's challenge to a
+        // new client, by a cold start or by a distant network.
         long rto = roundTrip.isMeasured() ? roundTrip.rtoNanos() : 4 * nanosMin;
         long bounded = Math.clamp(rto, nanosMin, nanosMax);
         if (timeouts > 0 && timeouts <= PROBES) {

@@ -1,6 +1,9 @@
 package io.synod.client;
 
-/** The resend timer of a lane. It runs out after a measured time, which grows with the number of timeouts in a row. */
+/**
+ * The resend timer of a lane. Its duration follows the measured round trip, and grows with the number of timeouts in a
+ * row.
+ */
 final class ResendTimer {
 
     /** The value of {@link #timeouts} while the timer is set for a first send, which is not a timeout. */
@@ -16,7 +19,7 @@ final class ResendTimer {
         this.resendTimeout = resendTimeout;
     }
 
-    /** When it is due; {@link Long#MAX_VALUE} while it is stopped. */
+    /** Returns when the timer is due; {@link Long#MAX_VALUE} while the timer is stopped. */
     long dueNanos() {
         return dueNanos;
     }
@@ -36,15 +39,15 @@ final class ResendTimer {
     }
 
     /**
-     * Records that a send has arrived. The count of timeouts is reset, and the timer restarts if more sends are on
-     * their way.
+     * Records that something the lane sent was delivered. The count of timeouts is reset, and the timer restarts if
+     * more sends are on their way.
      */
     void progress(boolean moreOnTheWay, long nowNanos) {
         timeouts = 0;
         dueNanos = moreOnTheWay ? nowNanos + resendTimeout.nanosAfter(0) : NEVER;
     }
 
-    /** Starts the timer after a send, unless it is already running. */
+    /** Starts the timer after a send, unless the timer is already running. */
     void sent(long nowNanos) {
         if (dueNanos == NEVER) {
             dueNanos = nowNanos + resendTimeout.nanosAfter(timeouts);
@@ -62,8 +65,8 @@ final class ResendTimer {
     }
 
     /**
-     * Whether it is time to send everything again, and not only the oldest: at the second timeout in a row, the fourth, the eighth, and
-     * so on.
+     * Whether to resend all blocks, and not only the oldest block. That is so while no timeout is counted, and at the
+     * second timeout in a row, the fourth, the eighth, and so on.
      */
     boolean isTimeForAll() {
         return timeouts <= 0 || timeouts > 1 && Integer.bitCount(timeouts) == 1;

@@ -3,8 +3,8 @@ package io.synod.client;
 import java.util.random.RandomGenerator;
 
 /**
- * Limits how many values of a lane may be on their way, by additive increase and multiplicative decrease (Chiu and
- * Jain, 1989). It also pauses sending after a refusal, for a time that grows while refusals continue.
+ * Limits how many values of a lane may be in flight, by additive increase and multiplicative decrease (Chiu and Jain,
+ * 1989). It also pauses sending after a refusal, for a time that grows while refusals continue.
  */
 final class SendWindow {
 
@@ -24,7 +24,7 @@ final class SendWindow {
         this.values = valuesMax;
     }
 
-    /** How many values may be on their way. */
+    /** How many values may be in flight at once. */
     int values() {
         return values;
     }
@@ -33,7 +33,7 @@ final class SendWindow {
         return nowNanos >= closedUntilNanos;
     }
 
-    /** When sending may continue. */
+    /** Returns the time at which the pause after a refusal ends. */
     long closedUntilNanos() {
         return closedUntilNanos;
     }

@@ -4,14 +4,16 @@ import io.synod.protocol.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The values of one submit call. This object drops them as soon as all of them are encoded into blocks. */
+/**
+ * The values of one submit call. This object drops its reference to the values as soon as all are encoded into blocks.
+ */
 final class Submission {
 
     final long firstSerial;
     final int count;
     final long submittedNanos;
 
-    /** The idempotency key of a single value; null if it has none. */
+    /** The idempotency key of a single value; null if there is no key. */
     final @Nullable ValueKey key;
 
     private List<Bytes> values;
@@ -45,7 +47,7 @@ final class Submission {
         return sealed == count;
     }
 
-    /** How many bytes the values have that are not in a block yet. */
+    /** Returns the total size of the values that are not in a block yet, in bytes. */
     long bytesUnsealed() {
         long bytes = 0;
         for (int i = sealed; i < count; i++) {

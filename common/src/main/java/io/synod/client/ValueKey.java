@@ -9,9 +9,10 @@ import io.synod.protocol.stream.AtomicAppend;
  * The idempotency key of a value. The value is delivered once under its key, however often and by however many clients
  * it is submitted.
  *
- * @param key the key as its entry names it ({@link QuotedKey}), 1 to {@link io.synod.protocol.ProtocolLimits#KEY_BYTES_MAX} bytes
+ * @param key the key in the form that the log entry stores ({@link QuotedKey}), 1 to
+ *     {@link io.synod.protocol.ProtocolLimits#KEY_BYTES_MAX} bytes
  * @param digest the digest of the key, without quotes
- * @param value the digest of the value, which tells it from other values under the key
+ * @param value the digest of the value, which distinguishes the value from other values with the same key
  */
 public record ValueKey(Bytes key, Digest digest, Digest value) {
 

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Tracks what a learner knows of each acceptor, and keeps votes and batches coming from the acceptors. The learner
- * registers at each acceptor, renews the registration before its lease ends, and deregisters when it stops. It asks one
- * acceptor, its source, for batches, and changes the source if that acceptor is silent while others are heard. An
- * acceptor's votes count only if the acceptor has named this learner's log since it started.
+ * Tracks what a learner knows of each acceptor, and makes sure that the acceptors keep sending votes and batches. The
+ * learner registers at each acceptor, renews the registration before its lease ends, and deregisters when it stops. The
+ * learner asks only one acceptor, the <i>source</i>, for batches, and chooses another source if that acceptor is silent
+ * while others are heard. An acceptor's votes count only if the acceptor has named this learner's log since it started.
  */
 final class AcceptorTracker {
 
@@ -31,7 +31,10 @@ final class AcceptorTracker {
         boolean out;
         boolean registered;
         long spokeNanos;
-        /** Since when other acceptors have voted while this one has not; {@link #NEVER} if it has kept up. */
+        /**
+         * The time of the first vote by another acceptor since this acceptor's last vote; {@link #NEVER} if no other
+         * acceptor has voted since.
+         */
         long missedSinceNanos = NEVER;
         long registerSentNanos;
         long nextRegisterNanos;
@@ -48,8 +51,8 @@ final class AcceptorTracker {
     /** The highest watermark that heartbeats of this learner's log named. */
     private long heartbeatWatermark;
     /**
-     * The highest trim point named by acceptors outside the present members. A learner that is behind may no longer
-     * hear the acceptors that decided its next instance.
+     * The highest trim point reported by acceptors outside the membership that decides the next instance. It is needed
+     * because a learner that is behind may no longer hear the acceptors that decided its next instance.
      */
     private long trimmedElsewhere;
     private long votedNanos;
@@ -100,7 +103,10 @@ final class AcceptorTracker {
         return source;
     }
 
-    /** Sets whether envelopes are enough instead of batches, and tells the source at once if that has changed. */
+    /**
+     * Sets whether to ask for envelopes (batches without the bytes of their values) instead of whole batches. If the
+     * choice has changed, the learner registers again at once at the acceptor that sends the batches.
+     */
     void askForEnvelopes(boolean wanted, long nowNanos) {
         if (wanted != envelopes) {
             envelopes = wanted;
@@ -108,7 +114,7 @@ final class AcceptorTracker {
         }
     }
 
-    /** Whether the learner asks for envelopes instead of batches. */
+    /** Whether the learner asks for envelopes (batches without the bytes of their values) instead of whole batches. */
     boolean asksForEnvelopes() {
         return envelopes;
     }
@@ -165,10 +171,10 @@ final class AcceptorTracker {
     }
 
     /**
-     * Records that an acceptor was heard. If the acceptor has restarted, its state here is reset, because it has
-     * forgotten this learner's registration.
+     * Records that an acceptor was heard. If the acceptor has restarted, everything known about it is reset, because
+     * the acceptor has forgotten this learner's registration.
      *
-     * @return whether the acceptor has restarted
+     * @return whether the acceptor has restarted, or is heard for the first time
      */
     boolean onMessage(int acceptor, long incarnation, long nowNanos) {
         State state = states[acceptor];
@@ -177,7 +183,7 @@ final class AcceptorTracker {
             State fresh = new State();
             fresh.incarnation = incarnation;
             // If this is the first message ever from the acceptor, the registration sent at the start may still be on
-            // its way, so it is not repeated at once.
+            // its way, so the learner does not register again at once.
             fresh.registerSentNanos = state.registerSentNanos;
             fresh.nextRegisterNanos = state.incarnation == 0 ? state.nextRegisterNanos : nowNanos;
             states[acceptor] = fresh;
@@ -243,13 +249,14 @@ final class AcceptorTracker {
         return logId.isKnown() && states[acceptor].logId.equals(logId);
     }
 
-    /** Returns whether so many acceptors belong to one other log that nothing can be decided in this one. */
+    /** Returns whether so many acceptors belong to one other log that this learner's log has no phase-2 quorum left. */
     boolean isOtherLog() {
         return otherLog().isKnown();
     }
 
     /**
-     * Joins the acceptors' log, and forgets the watermark of the former log. Allowed only if nothing was delivered yet.
+     * Switches to the other log that the acceptors belong to, and forgets the watermark of the former log. This is
+     * allowed only if the learner has delivered nothing yet.
      */
     void joinOtherLog() {
         LogId other = otherLog();
@@ -275,8 +282,8 @@ final class AcceptorTracker {
     }
 
     /**
-     * Returns whether this learner is registered at a phase-1 quorum of its log. Only then does {@link #present} tell
-     * how far the log has come.
+     * Returns whether this learner is registered at a phase-1 quorum of its log's acceptors. Only then does
+     * {@link #present} tell how far the log is decided.
      */
     boolean knowsPresent() {
         int registered = 0;
@@ -313,7 +320,7 @@ final class AcceptorTracker {
                 && nowNanos - state.spokeNanos <= settings.sourceSilentNanos();
     }
 
-    /** Returns the acceptors as they are known now, by id. */
+    /** Returns what the learner knows of each acceptor now, in the order of the acceptors' ids. */
     List<LearnerView.AcceptorView> views(long nowNanos) {
         List<LearnerView.AcceptorView> views = new ArrayList<>();
         for (int id = 0; id < states.length; id++) {

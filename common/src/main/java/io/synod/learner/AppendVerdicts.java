@@ -6,17 +6,20 @@ import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the verdicts of the newest appends, for clients that ask for them. Verdicts are not part of the log's
- * state, so a learner may not know a verdict.
+ * Remembers whether each of the newest appends succeeded (its <i>verdict</i>), for clients that ask. Verdicts are not
+ * stored in snapshots, so a learner may not know the verdict of an append.
  */
 final class AppendVerdicts {
 
-    /** This many are enough, because a client asks within a round trip and has at most 4,096 questions open. */
+    /**
+     * The most verdicts that are remembered. The number is enough because a client asks within a round trip, and has at
+     * most 4,096 questions open.
+     */
     private static final int VERDICTS_MAX = 1 << 15;
 
     private record Submitted(SessionId session, long number) {}
 
-    /** @param place where the append's turn came */
+    /** @param place the position in the log at which the append's conditions were checked */
     record Verdict(Place place, boolean holds) {}
 
     private final LinkedHashMap<Submitted, Verdict> verdicts = new LinkedHashMap<>();

@@ -3,10 +3,11 @@ package io.synod.learner;
 /**
  * The progress of a learner that catches up from a peer.
  *
- * @param next the instance that it needs next
+ * @param next the instance that the learner needs next
  * @param known the highest instance known to be decided
  * @param needsPeer whether the acceptors can no longer supply that next instance
  * @param hasRoom whether the learner can take more instances now
- * @param accepted whether the learner takes instances from peers at all, and could use what it was just given
+ * @param accepted whether the learner takes instances from peers at all, and could use the snapshot or the batches that
+ *     it was just given
  */
 public record CatchUpProgress(long next, long known, boolean needsPeer, boolean hasRoom, boolean accepted) {}

@@ -5,15 +5,22 @@ import io.synod.role.LinkState;
 import io.synod.role.Links;
 
 /**
- * Estimates how long a missing batch may still be on its way over a link. A link repairs losses itself and keeps the
- * order, so a request during that time would only make another acceptor send the same bytes.
+ * Estimates how long a missing batch may still be on its way over a link. A link resends lost fragments itself and
+ * keeps messages in order, so requesting the batch during that time would only make another acceptor send the same
+ * bytes.
  */
 final class ComingBatches {
 
-    /** The source may receive a batch later than the quorum does, by the time that the batch takes at 80 Mbit/s. */
+    /**
+     * The extra wait for each byte of a batch, which corresponds to 80 Mbit/s. The acceptor that sends batches to this
+     * learner may receive a batch that much later than the quorum does.
+     */
     private static final long LAG_NANOS_PER_BYTE = 100;
 
-    /** The source may also lag behind the quorum by the time of a sync and of a wait for a processor. */
+    /**
+     * A fixed extra wait. The acceptor that sends batches may lag behind the quorum by the time of a disk sync and of a
+     * wait for a processor.
+     */
     private static final long LAG_NANOS = 20_000_000;
 
     private final ClusterLayout layout;
@@ -40,10 +47,10 @@ final class ComingBatches {
     }
 
     /**
-     * Returns the time before which the next instance should not be requested. If it may be requested now, that time is
-     * now or earlier.
+     * Returns the earliest time at which to request the next instance. The result is {@code nowNanos} or earlier if the
+     * instance may be requested now.
      *
-     * @param sinceNanos since when the instance is missing, or when it was last requested
+     * @param sinceNanos when the instance was last requested, or else when it was found missing
      * @param wasAsked whether the instance was already requested
      */
     long untilNanos(Links links, long sinceNanos, boolean wasAsked, long nowNanos) {
@@ -53,10 +60,11 @@ final class ComingBatches {
             return sinceNanos;
         }
         LinkState link = links.to(layout.acceptor(from));
-        // The usual source sends all batches in order. So once a later batch has arrived, the missing one is not on its
-        // way.
+        // The acceptor that normally sends batches to this learner sends them in order. So once a later batch has
+        // arrived, the missing batch is not on its way.
         boolean expected = !window.hasBatch(head) && (from != acceptors.source() || window.batchMax() < head);
-        // An answer is bounded and is sent in one burst. So if it has begun and the link is now idle, it is over.
+        // An acceptor sends its whole answer to a request in one burst. So if part of the answer has arrived and the
+        // link is now idle, no more of the answer will come.
         boolean answered = wasAsked && head > headWhenAsked && !link.isReceiving(nowNanos);
         if (!expected || answered) {
             return sinceNanos + link.timeoutNanos();

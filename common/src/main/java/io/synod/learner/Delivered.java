@@ -4,11 +4,12 @@ import io.synod.protocol.Bytes;
 import java.util.List;
 
 /**
- * One instance, delivered. A configured learner hands over every instance in order, also those that deliver no value; the
- * learner inside a client only those that deliver a value of its own sessions.
+ * An instance was delivered. A configured learner outputs this event for every instance in order, even for instances
+ * that deliver no value. The learner inside a client outputs it only for instances that deliver a value of the client's
+ * own sessions.
  *
  * @param instance the instance
- * @param batch what was decided in it
+ * @param batch the batch that was decided in the instance
  * @param runs the values delivered at this instance, in order of delivery
  */
 public record Delivered(long instance, Bytes batch, List<Run> runs) implements LearnerOutput {

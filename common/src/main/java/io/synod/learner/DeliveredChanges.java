@@ -6,9 +6,8 @@ import io.synod.protocol.membership.Memberships;
 import java.util.ArrayDeque;
 
 /**
- * Collects the changes of members in the delivered log, for a node that does not know them all (rule M1). That can
- * happen after a restart, when the store of the node's acceptor, and the stores of all other acceptors too, are behind
- * the learner's store.
+ * Collects the changes of members that appear in the delivered log, so that the node can adopt any change that it does
+ * not know yet (rule M1). After a restart, the learner's store may hold a change that no acceptor's store holds.
  */
 final class DeliveredChanges {
 
@@ -27,8 +26,8 @@ final class DeliveredChanges {
 
     /**
      * Applies the collected changes to the known memberships and returns the result. Changes that the result includes
-     * are forgotten. A change that was decided before the newest membership took effect is skipped: it is void, or
-     * belongs to a log that this log continues (rule M9).
+     * are forgotten. A change that was decided before the newest membership took effect is skipped, because such a
+     * change is void, or belongs to a former log that this log continues (rule M9).
      */
     Memberships addTo(Memberships known) {
         Memberships all = known;
@@ -55,8 +54,9 @@ final class DeliveredChanges {
     }
 
     /**
-     * Whether a snapshot may be taken after an instance. None may be taken until the newest change takes effect. Until
-     * then no other node may remember the change, so a restart must find it in the log after the last snapshot.
+     * Whether a snapshot may be taken after an instance. No snapshot is allowed until the newest change of members
+     * takes effect. Before that, this learner may be the only node that remembers the change, so after a restart it
+     * must find the change in the log that it replays from the last snapshot on.
      */
     boolean allowSnapshot(long instance) {
         return instance >= start;

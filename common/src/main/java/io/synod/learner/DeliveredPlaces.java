@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the index of each value within its instance, for the newest instances. It serves clients that cannot work
- * out the index themselves ({@link io.synod.protocol.message.Locate}). The values themselves are not kept. The numbers
- * of instances and of runs are bounded.
+ * Remembers the index of each value within its instance, for the newest instances. The indexes are for clients that
+ * cannot work out the index themselves ({@link io.synod.protocol.message.Locate}). The values themselves are not kept.
+ * Only a bounded number of instances and of {@link Run}s is remembered.
  */
 final class DeliveredPlaces {
 
@@ -19,7 +19,8 @@ final class DeliveredPlaces {
     static final int NOT_YET = -2;
 
     /**
-     * A power of two. It covers some seconds of deliveries, which is enough because a client asks within a round trip.
+     * How many instances are remembered; a power of two. They cover some seconds of deliveries, which is enough because
+     * a client asks within a round trip.
      */
     private static final int INSTANCES = 4_096;
 
@@ -27,13 +28,16 @@ final class DeliveredPlaces {
 
     private record Place(SessionId session, long firstNumber, int count, int firstIndex) {}
 
-    /** By instance; empty where nothing is remembered. */
+    /**
+     * The positions of each instance's values, indexed by instance modulo {@link #INSTANCES}. A list is empty if
+     * nothing is remembered for its instance.
+     */
     private final List<List<Place>> ring = new ArrayList<>(Collections.nCopies(INSTANCES, List.of()));
     private long first = 1;
     private long last;
     private int runs;
 
-    /** Forgets all places, and continues after the instance {@code position}. */
+    /** Forgets all remembered indexes, and continues after the instance {@code position}. */
     void begin(long position) {
         ring.replaceAll(former -> List.of());
         runs = 0;
@@ -41,7 +45,7 @@ final class DeliveredPlaces {
         last = position;
     }
 
-    /** Takes the next instance. */
+    /** Remembers the indexes of the values that the next instance delivered. */
     void delivered(long instance, List<Run> delivered) {
         List<Place> places = new ArrayList<>(delivered.size());
         for (int i = 0; i < delivered.size(); i++) {

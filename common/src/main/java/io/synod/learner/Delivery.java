@@ -35,7 +35,7 @@ final class Delivery {
 
     /**
      * @param recovered what the learner's store remembers
-     * @param reports is told of each delivered instance, as is {@code trim}
+     * @param reports is notified of each delivered instance; {@code trim} is notified too
      */
     Delivery(LearnerSettings settings, LearnerRecovery recovered, Reports reports, TrimRequester trim,
             LearnerRules rules) {
@@ -71,20 +71,23 @@ final class Delivery {
         return showsDecided;
     }
 
-    /** Sets whether the batches from now on are only envelopes, as they may be inside a client. */
+    /**
+     * Sets whether the following batches are envelopes, which lack the bytes of their values. Only the learner inside a
+     * client gets envelopes.
+     */
     void useEnvelopes(boolean envelopes) {
         state.sessions().useEnvelopes(envelopes);
     }
 
     /**
-     * Whether another instance may be delivered now. Delivery waits while a snapshot is written, because it would
-     * change the state that is being written.
+     * Whether another instance may be delivered now. Delivery waits while a snapshot is written, because delivering
+     * would change the state that is being written.
      */
     boolean hasRoom() {
         return snapshot == null && durable.hasRoom();
     }
 
-    /** Writes some more of the snapshot that is under way; to be called once a round. */
+    /** Writes the next slice of the snapshot in progress, if there is such a snapshot. Call this once a round. */
     void writeSnapshot(LogId logId, long nowNanos, Effects effects) {
         SnapshotWriter writer = snapshot;
         if (writer == null) {
@@ -106,7 +109,7 @@ final class Delivery {
         return nextSliceNanos;
     }
 
-    /** Delivers the next instance; to be called only while {@link #hasRoom}. */
+    /** Delivers the next instance. Call this only while {@link #hasRoom} is true. */
     void deliver(LogId logId, long instance, long checksum, Bytes batch, long nowNanos, Effects effects) {
         if (showsDecided) {
             effects.output(new Decided(instance, batch));
@@ -150,7 +153,10 @@ final class Delivery {
         effects.output(new LearnerRestored(taken));
     }
 
-    /** Returns what is remembered of a key; null while the instance asked about is not delivered. */
+    /**
+     * Answers a client's question about an idempotency key or an append. Returns null while the instance that the
+     * question names is not delivered.
+     */
     @Nullable
     KeyLocated locate(LocateKey locate) {
         if (locate.instance() > state.position()) {
@@ -183,7 +189,7 @@ final class Delivery {
      *
      * @param requests how many resend requests were sent
      * @param readQuestions how many read questions were asked
-     * @param droppedVotes how many votes were not taken
+     * @param droppedVotes how many votes were dropped without being counted
      */
     LearnerStats stats(long requests, long readQuestions, long droppedVotes) {
         SessionTable.Counters counters = state.sessions().counters();

@@ -12,7 +12,10 @@ final class DurableProgress {
 
     private final LearnerSettings.Storing settings;
     private final LearnerRules rules;
-    /** The bytes of each batch that is delivered and not durable yet, from {@link #firstUnstored} on. */
+    /**
+     * The length of each batch that is delivered but not durable yet, in bytes, from instance {@link #firstUnstored}
+     * on.
+     */
     private final ArrayDeque<Integer> unstored = new ArrayDeque<>();
 
     private long firstUnstored = 1;
@@ -42,7 +45,10 @@ final class DurableProgress {
         bytesSinceSnapshot = bytes;
     }
 
-    /** Skips to a position. The log up to there counts as durable only once {@link #stored} reports it. */
+    /**
+     * Skips to a position. The log up to that position counts as durable only after {@link #stored} has been called for
+     * it.
+     */
     void skipTo(long position) {
         delivered = position;
         firstUnstored = position + 1;
@@ -51,7 +57,7 @@ final class DurableProgress {
         snapshotTaken();
     }
 
-    /** The next instance is handed to the service to be delivered and stored. */
+    /** Records that the next instance was handed to the service, which delivers and stores it. */
     void delivered(int bytes) {
         delivered++;
         instancesSinceSnapshot++;
@@ -73,7 +79,7 @@ final class DurableProgress {
         bytesSinceSnapshot = 0;
     }
 
-    /** The store has made everything up to an instance durable. */
+    /** Records that the store has made the log durable up to an instance. */
     void stored(long through) {
         while (firstUnstored <= through && !unstored.isEmpty()) {
             unstoredBytes -= unstored.removeFirst();
@@ -98,8 +104,8 @@ final class DurableProgress {
     }
 
     /**
-     * Records that part of the store is unreadable. Nothing from the damage on counts as durable, whatever is stored
-     * later.
+     * Records that part of the store is unreadable. From now on, only instances before the first damaged instance count
+     * as durable, even if later instances are stored.
      */
     void lost(StoreDamage lost) {
         damage = lost;

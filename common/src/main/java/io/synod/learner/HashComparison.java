@@ -35,7 +35,9 @@ final class HashComparison {
         }
     }
 
-    /** Takes the hashes of another learner; they replace those that it reported before. */
+    /**
+     * Records the hashes in another learner's report. They replace the hashes that this other learner reported before.
+     */
     void onReport(int learner, Report report) {
         reported.set(learner, report.hashes());
     }
@@ -50,7 +52,7 @@ final class HashComparison {
      * Compares this learner's hashes with what the others reported.
      *
      * @param kept this learner's own hashes
-     * @return why this learner must stop, or null
+     * @return why this learner must stop; null if it may continue
      */
     @Nullable
     String compare(List<PrefixHash> kept, long nowNanos) {
@@ -97,7 +99,7 @@ final class HashComparison {
         return same;
     }
 
-    /** Returns what another learner reported for an instance, or null. */
+    /** Returns the hash that another learner reported for an instance; null if it reported no such hash. */
     private @Nullable PrefixHash find(int learner, long instance) {
         if (learner != own) {
             List<PrefixHash> hashes = reported.get(learner);
@@ -115,7 +117,9 @@ final class HashComparison {
                 + " here and at " + (same - 1) + " of the " + (known - 1) + " other learners that reported theirs";
     }
 
-    /** When this learner must stop if a difference still has no majority. */
+    /**
+     * Returns the time at which this learner must stop if the hashes still differ and no majority of learners agrees.
+     */
     long nextDeadlineNanos() {
         return suspectSinceNanos == NEVER ? NEVER : suspectSinceNanos + settleNanos;
     }

@@ -40,8 +40,9 @@ import org.jspecify.annotations.Nullable;
  * must wait for.
  *
  * <p>A configured learner begins after the last instance in its store, or at instance 1 if the store is empty. It
- * reports as held only what its service has made durable. The learner inside a client begins at the present, and
- * delivers only the values of the sessions that it is told to expect. It sends no reports and compares no hashes.
+ * reports that it holds an instance only after its service has made the instance durable. The learner inside a client
+ * begins after the highest instance that the acceptors know to be decided, and delivers only the values of the sessions
+ * that it is told to expect. It sends no reports and compares no hashes.
  */
 public final class Learner implements Role {
 
@@ -73,15 +74,15 @@ public final class Learner implements Role {
     private boolean started;
     /** Why the learner stopped; null while it runs. A stop is final, and only the first reason is kept. */
     private @Nullable LearnerStopped stopped;
-    /** A text that says that the learner is not a member; null while it is one. */
+    /** The message that explains why the learner is not a member; null while the learner is a member. */
     private @Nullable String noMember;
 
     private long droppedVotes;
 
     /**
-     * @param recovered what the learner's store remembers. Inside a client it is empty and has an unknown storage id,
-     *     because that learner sends no reports
-     * @param random for the choice of the first value source
+     * @param recovered what the learner's store remembers. For the learner inside a client this is empty and has an
+     *     unknown storage id, because such a learner sends no reports
+     * @param random chooses the acceptor that is first asked for batches
      * @throws IllegalArgumentException if what the store remembers cannot be understood
      */
     public Learner(LearnerSettings settings, LearnerRecovery recovered, RandomGenerator random) {
@@ -142,8 +143,7 @@ public final class Learner implements Role {
 
     /**
      * Announces when this learner stops or starts being a member. A learner that is not a member delivers as long as
-     * acceptors serve it, and still serves its peers. But readers must not take its log for the complete log
-     * (rule M24).
+     * acceptors serve it, and still serves its peers. But readers must not assume that its log is complete (rule M24).
      */
     private void noteWhetherMember(Memberships known, Effects effects) {
         String why = known.leaveOut(settings.layout().learner(settings.id()))
@@ -260,25 +260,28 @@ public final class Learner implements Role {
         return window.isDecided(instance);
     }
 
-    /** Why an earlier run found that the log in its store may be wrong; null if none did. The learner delivers nothing then. */
+    /**
+     * Returns why the stored log may be wrong, as an earlier run recorded it; null if no run found a problem. A learner
+     * with such a log delivers nothing.
+     */
     public @Nullable SuspectLog suspectLog() {
         return suspectLog;
     }
 
     /**
-     * Inside a client: marks the session that an opening with this nonce yields as the client's own. Call this after
-     * the learner has started and before the opening is sent. {@link SessionOpened} then names the session.
+     * Makes the learner inside a client follow the session that an opening entry with this nonce will open. Call this
+     * after the learner has started and before the entry is sent. {@link SessionOpened} then names the session.
      */
     public void expectNonce(long nonceHigh, long nonceLow) {
         delivery.state().sessions().expectNonce(nonceHigh, nonceLow);
     }
 
-    /** Inside a client: this session is not followed any more. */
+    /** Makes the learner inside a client stop following a session. */
     public void forgetSession(SessionId session) {
         delivery.state().sessions().forget(session);
     }
 
-    /** Inside a client: whether every instance from the next one on is handed out as {@link Decided}. */
+    /** Sets whether the learner inside a client outputs each further instance as {@link Decided}. */
     public void showDecided(boolean shown) {
         delivery.showDecided(shown);
         if (shown) {
@@ -287,8 +290,8 @@ public final class Learner implements Role {
     }
 
     /**
-     * Whether envelopes are enough instead of batches. They are enough inside a client whose application does not
-     * follow the log, because nothing there reads the values.
+     * Whether the learner can work with envelopes (batches without the bytes of their values). That is so inside a
+     * client whose application does not read the log, because nothing in such a client reads the values.
      */
     private boolean takesEnvelopes() {
         return settings.ownSessions() && !delivery.showsDecided() && links.areUsed();
@@ -306,7 +309,8 @@ public final class Learner implements Role {
 
     /**
      * Records that part of the store is unreadable. The learner continues, but from now on holds only the instances
-     * before the damage. It reports that under a storage id of a higher generation, which voids its earlier reports.
+     * before the damage. It reports the lower position under a storage id of a higher generation, which cancels its
+     * earlier reports.
      *
      * @param drawn a random number for the new storage id
      */
@@ -318,25 +322,25 @@ public final class Learner implements Role {
         }
     }
 
-    /** The service cannot store any more: the learner stops. */
+    /** Stops the learner, because the service can no longer store the delivered log. */
     public void storeFailed(String reason, Effects effects) {
         stop(LearnerStopped.Reason.STORE_FAILED, "the store failed: " + reason, effects);
     }
 
     /**
-     * Decodes a peer's snapshot for {@link #restore}. Any thread may call this, so that the loop need not: decoding a
-     * snapshot with two million keys takes longer than the leader timeout.
+     * Decodes a peer's snapshot for {@link #restore}. Any thread may call this, so that the event loop is not blocked.
+     * Decoding a snapshot with two million keys takes longer than the leader timeout.
      *
-     * @throws IllegalArgumentException if it is damaged or of another format
+     * @throws IllegalArgumentException if the snapshot is damaged or of another format
      */
     public LogState read(LearnerSnapshot snapshot) {
         return delivery.read(snapshot);
     }
 
     /**
-     * Continues from a peer's snapshot. The snapshot is used only if it belongs to this log, is ahead of this learner,
-     * and the acceptors have trimmed the instance that this learner needs next. Otherwise the learner would give up its
-     * own log for nothing.
+     * Continues from a peer's snapshot. The snapshot must belong to this log and be ahead of this learner. It replaces
+     * the learner's own log, so it is used only if the acceptors have trimmed the instance that this learner needs
+     * next.
      *
      * @param state the result of {@link #read} for this snapshot; the learner takes ownership of it
      * @return how far this learner is now
@@ -358,7 +362,7 @@ public final class Learner implements Role {
         return progress(taken);
     }
 
-    /** Returns how far this learner is. */
+    /** Returns this learner's progress in catching up. */
     public CatchUpProgress progress() {
         return progress(takesFromPeers(logId()));
     }
@@ -375,10 +379,10 @@ public final class Learner implements Role {
     /**
      * Asks acceptors to trim now. A {@link TrimOutcome} follows, at the latest after a second and a half.
      *
-     * @param request a number of the caller's choice that the outcome repeats
+     * @param request any number that the caller chooses; the outcome carries the same number
      * @param instance the highest instance to trim, 1 or more
-     * @param excluded the ids of learners that acceptors are not to wait for until these report again; acceptors exclude only
-     *     those that have been silent for long enough
+     * @param excluded the ids of learners that the acceptors should stop waiting for, until those learners report
+     *     again. Acceptors exclude a learner only if it has been silent for long enough
      */
     public void requestTrim(long request, long instance, List<Integer> excluded, long nowNanos, Effects effects) {
         trim.request(request, instance, excluded, delivered(), nowNanos, effects);
@@ -387,7 +391,8 @@ public final class Learner implements Role {
 
     /**
      * Starts a read that must see everything delivered anywhere before now. A {@link ReadPoint} follows when this
-     * learner has delivered that much. None follows if the learner stops first, or too few acceptors answer.
+     * learner has delivered all of that. No {@code ReadPoint} follows if the learner stops first, or too few acceptors
+     * answer.
      *
      * @return the question number that the {@link ReadPoint} for this read will carry
      */
@@ -493,7 +498,8 @@ public final class Learner implements Role {
             return;
         }
         acceptors.onVote(acceptor, nowNanos);
-        // Envelopes may still arrive after the application began to follow the log. They then count only as a vote.
+        // Envelopes (batches without their values) may still arrive after the application has begun to read the log.
+        // Such a message then counts only as a vote.
         Bytes batch = accepted.envelopes() && !takesEnvelopes() ? null : accepted.value();
         switch (window.offer(acceptor, accepted.ballot(), accepted.instance(), accepted.checksum(), batch,
                 accepted.envelopes())) {
@@ -697,7 +703,7 @@ public final class Learner implements Role {
                 : null;
     }
 
-    /** Returns the log's state, which only the loop's thread may look at. */
+    /** Returns the log's state, which only the event loop's thread may read. */
     public LogState logState() {
         return delivery.state();
     }

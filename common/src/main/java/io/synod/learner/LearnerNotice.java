@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 public sealed interface LearnerNotice extends LearnerOutput {
 
     /**
-     * The learner has registered at an acceptor for the first time since either of them started.
+     * The learner has registered at an acceptor for the first time since the learner or the acceptor started.
      *
      * @param acceptor the acceptor's id
-     * @param logId the log it belongs to, or {@link LogId#UNKNOWN} while it is not formed
-     * @param values whether it sends batches, and not only votes
+     * @param logId the acceptor's log, or {@link LogId#UNKNOWN} while that log is not formed
+     * @param values whether the acceptor sends batches, and not only votes
      */
     record Registered(int acceptor, LogId logId, boolean values) implements LearnerNotice {}
 
@@ -19,32 +19,33 @@ public sealed interface LearnerNotice extends LearnerOutput {
      * The acceptor that is asked for batches changed.
      *
      * @param from the id of the acceptor that was asked before
-     * @param to the id of the one that is asked from now on
+     * @param to the id of the acceptor that is asked from now on
      * @param reason why, in a few words
      */
     record SourceChanged(int from, int to, String reason) implements LearnerNotice {}
 
     /**
-     * Instances that had to be asked for were delivered.
+     * A gap is closed: the instances that the learner had to request from the acceptors are now delivered.
      *
      * @param first the first instance of the gap
      * @param last the last instance known to be decided when the gap closed
-     * @param nanos how long delivery waited for them, in nanoseconds
+     * @param nanos how long delivery waited for the missing instances, in nanoseconds
      */
     record GapRepaired(long first, long last, long nanos) implements LearnerNotice {}
 
     /**
-     * Instances are decided, but no ballot has a quorum that shows it, so the proposers were asked to propose them again.
+     * The learner asked the proposers to propose some instances again. The instances are known to be decided, but the
+     * votes that the learner has do not form a quorum at any ballot.
      *
      * @param first the first instance asked for
-     * @param last the last
+     * @param last the last instance asked for
      */
     record ReproposeAsked(long first, long last) implements LearnerNotice {}
 
     /**
-     * Idempotency keys were forgotten before their time, because the key table is full: a retry with one of them would
-     * be delivered again. This notice is given for the first such key, and then after every {@code keysMax} further
-     * keys.
+     * Idempotency keys were forgotten before they expired, because the key table is full. A value that is retried with
+     * such a key would be delivered again. This notice is given for the first such key, and then after every
+     * {@code keysMax} further keys.
      *
      * @param count how many keys were forgotten early so far
      * @param keysMax how many keys the table has room for
@@ -52,8 +53,8 @@ public sealed interface LearnerNotice extends LearnerOutput {
     record KeysForgotten(long count, int keysMax) implements LearnerNotice {}
 
     /**
-     * So many acceptors have trimmed the next instance that no quorum can show it. The learner must get it from another
-     * learner.
+     * So many acceptors have trimmed the next instance that the others cannot form a quorum for it. The learner must
+     * get the instance from another learner.
      *
      * @param next the instance that it needs next
      */
@@ -67,9 +68,9 @@ public sealed interface LearnerNotice extends LearnerOutput {
     record PeerNeededNoMore(long next) implements LearnerNotice {}
 
     /**
-     * The learner has found that it is no member of the cluster, or that it is one again.
+     * The learner has found that it is not a member of the cluster, or that it is a member again.
      *
-     * @param whyNoMember a text that says why the learner is not a member; null if it is one
+     * @param whyNoMember a text that says why the learner is not a member; null if it is a member
      */
     record MembershipChanged(@Nullable String whyNoMember) implements LearnerNotice {}
 }

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  * What a learner's store remembers at the start.
  *
  * @param storageId the id that the store was given when it was created
- * @param logId the log, or {@link LogId#UNKNOWN} while the store has nothing of any log
+ * @param logId the log, or {@link LogId#UNKNOWN} while the store holds no log
  * @param snapshot the newest snapshot; null if there is none yet, and then {@code since} begins at instance 1
  * @param since the decided batches of the instances after the snapshot, in order; iterated only once
  * @param damage the part of the store that an earlier run could not read; null if there is none
- * @param suspectLog why an earlier run found that its log may be wrong; null if none did
+ * @param suspectLog why the stored log may be wrong, as an earlier run recorded it; null if no run found a problem
  */
 public record LearnerRecovery(
         StorageId storageId, LogId logId, @Nullable LearnerSnapshot snapshot, Iterable<Bytes> since,

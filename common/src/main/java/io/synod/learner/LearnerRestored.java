@@ -1,10 +1,10 @@
 package io.synod.learner;
 
 /**
- * The learner has taken over a peer's snapshot, and continues after it. Of the instances up to the snapshot it has only
- * the resulting state, not the values. The service's stored log ends before the snapshot, so the snapshot replaces that
- * log.
+ * The learner has adopted a peer's snapshot, and continues after it. For the instances up to the snapshot, the learner
+ * has only the resulting state and not the values. The service's stored log ends before the snapshot, so the snapshot
+ * replaces that log.
  *
- * @param snapshot what it took over
+ * @param snapshot the peer's snapshot
  */
 public record LearnerRestored(LearnerSnapshot snapshot) implements LearnerOutput {}

@@ -10,32 +10,36 @@ import io.synod.protocol.stream.Place;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The decisions that the safety of a learner rests on, one method each, so that a test can break each on purpose. */
+/**
+ * Holds the decisions that a learner's safety depends on. Each decision is a method of its own, so that a test can
+ * override the method and break the rule on purpose.
+ */
 class LearnerRules {
 
-    /** Returns whether a vote counts towards a quorum at a ballot: only if it has that same ballot (rule S6). */
+    /** Returns whether a vote counts towards a quorum at a ballot. Only a vote at that same ballot counts (rule S6). */
     boolean isVoteAt(Ballot vote, Ballot ballot) {
         return vote.equals(ballot);
     }
 
     /**
-     * Returns whether an instance is decided: by a phase-2 quorum of distinct acceptors (rule S6).
+     * Returns whether an instance is decided, which takes a phase-2 quorum of distinct acceptors (rule S6).
      *
-     * @param votes how many acceptors have accepted it at one ballot
+     * @param votes how many acceptors have accepted the instance at one ballot
      */
     boolean decides(int votes, int phase2) {
         return votes >= phase2;
     }
 
     /**
-     * Returns whether a batch accepted at one ballot must be the batch decided at another. It must be if its ballot is
-     * at or above the deciding ballot, because those ballots propose no other batch (Paxos Made Simple, 2.2, P2b).
+     * Returns whether a batch that was accepted at the ballot {@code accepted} is certainly the decided batch. That is
+     * so if {@code accepted} is at or above {@code decided}, because no ballot from the deciding ballot on proposes
+     * another batch (Paxos Made Simple, 2.2, P2b).
      */
     boolean isDecidedBatch(Ballot accepted, Ballot decided) {
         return !accepted.isBelow(decided);
     }
 
-    /** Returns whether a batch that a peer gives is the one that a quorum of acceptors shows to be decided (rule S7). */
+    /** Returns whether a peer's batch is the batch that a quorum of acceptors has voted for (rule S7). */
     boolean isWhatWasDecided(long checksum, long decidedChecksum) {
         return checksum == decidedChecksum;
     }
@@ -51,34 +55,37 @@ class LearnerRules {
     }
 
     /**
-     * Returns whether a value is delivered although another was already delivered under its idempotency key: never
-     * (rule S8).
+     * Returns whether a value is delivered even if a value was already delivered under the same idempotency key. The
+     * answer is always no (rule S8).
      */
     boolean deliversKeyAgain() {
         return false;
     }
 
-    /** Returns the limits of the session table: those of the log, so that all learners drop the same sessions (rule S8). */
+    /**
+     * Returns the limits of the session table. They come from the log's genesis entry, so that all learners drop the
+     * same sessions (rule S8).
+     */
     SessionLimits limits(SessionLimits genesis, SessionLimits own) {
         return genesis;
     }
 
     /**
-     * Returns the sessions that a learner begins with, given those of a snapshot. Without them it would deliver
-     * duplicates (rule S8).
+     * Returns the sessions that a learner restores from a snapshot. It restores them all, because it would otherwise
+     * deliver duplicates (rule S8).
      */
     List<Session> restoredSessions(List<Session> sessions) {
         return sessions;
     }
 
-    /** Returns the idempotency keys that a learner begins with, given those of a snapshot (rule S8). */
+    /** Returns the idempotency keys that a learner restores from a snapshot, which are all of them (rule S8). */
     List<RememberedKeys.Remembered> restoredKeys(List<RememberedKeys.Remembered> keys) {
         return keys;
     }
 
     /**
      * Returns the instance up to which a learner reports that it holds the log. Only what the store has made durable
-     * counts, because acceptors trim on the strength of this report (rule S9).
+     * counts, because acceptors rely on this report when they trim (rule S9).
      */
     long durable(long delivered, long stored) {
         return stored;
@@ -89,7 +96,10 @@ class LearnerRules {
         return Math.min(durable, damage.first() - 1);
     }
 
-    /** Returns how many acceptors must answer a read question: enough to intersect every phase-2 quorum (rule M11). */
+    /**
+     * Returns how many acceptors must answer before a read is served. The answering acceptors must intersect every
+     * phase-2 quorum (rule M11).
+     */
     int answersNeeded(Quorums quorums) {
         return quorums.acceptors() - quorums.phase2() + 1;
     }
@@ -105,16 +115,19 @@ class LearnerRules {
     }
 
     /**
-     * Returns the question that serves a read which begins now. That is the next question, because the answers to the
-     * question in progress may be older than the read (rule M12).
+     * Returns the number of the question to the acceptors that serves a read which begins now. The read needs the next
+     * question, because the answers to the question in progress may be older than the read (rule M12).
      *
-     * @param newest the newest question that was sent
+     * @param newest the number of the newest question that was sent
      */
     long servingQuestion(long newest, boolean underWay) {
         return newest + 1;
     }
 
-    /** Returns whether an answer counts: only if the members that are asked include the store that gave it (rule M11). */
+    /**
+     * Returns whether an acceptor's answer to a read question counts. It counts only if the membership names that
+     * acceptor's store (rule M11).
+     */
     boolean isOfMember(Membership members, int acceptor, StorageId store) {
         return members.names(acceptor, store);
     }
@@ -124,7 +137,7 @@ class LearnerRules {
         return askedNumber != newestNumber;
     }
 
-    /** Returns which members decide an instance; null if they are not known any more (rules M1, M7). */
+    /** Returns the membership that decides an instance; null if that membership is no longer known (rules M1, M7). */
     @Nullable
     Membership membersOf(Memberships memberships, long instance) {
         return memberships.at(instance);
@@ -136,46 +149,53 @@ class LearnerRules {
     }
 
     /**
-     * Returns the floor after the table has dropped a stream that ended at {@code dropped}. The floor rises to that
-     * place, because a forgotten stream now has a value there (rule T5).
+     * Returns the new floor after the stream table has forgotten a stream whose last value is at {@code dropped}. The
+     * floor is the highest position at which a forgotten stream may have a value, so it rises to {@code dropped}
+     * (rule T5).
      */
     Place floorAfter(Place floor, Place dropped) {
         return dropped;
     }
 
-    /** Returns the floor that a learner begins with, given that of a snapshot (rule T11). */
+    /** Returns the stream table's floor that a learner restores from a snapshot, which is unchanged (rule T11). */
     Place restoredFloor(Place floor) {
         return floor;
     }
 
-    /** Returns whether a condition holds on a stream that is not remembered: only above the floor (rule T5). */
+    /**
+     * Returns whether an append's condition holds for a stream that is not remembered. Such a stream may have values up
+     * to {@code floor}, so the condition holds only if its position is above {@code floor} (rule T5).
+     */
     boolean holdsForForgotten(Place since, Place floor) {
         return floor.isBefore(since);
     }
 
-    /** Returns whether an append that arrives before its turn is judged at once: never, since values before it may change its streams (rule T1). */
+    /**
+     * Returns whether an append's conditions are checked at once if the append is decided before earlier values of its
+     * session. The answer is always no, because those earlier values may change the append's streams (rule T1).
+     */
     boolean judgesOnArrival() {
         return false;
     }
 
     /**
-     * Returns whether an append's key is looked at before its conditions: always, because otherwise a repeated append
-     * would conflict with its own values (rule T4).
+     * Returns whether an append's key is checked before its conditions. The answer is always yes, because otherwise a
+     * repeated append would conflict with its own values (rule T4).
      */
     boolean looksAtKeyFirst() {
         return true;
     }
 
-    /** Returns whether an append moves its consumers: only if its conditions hold (rule T3). */
+    /** Returns whether an append moves its consumers. It moves them only if its conditions hold (rule T3). */
     boolean moves(boolean holds) {
         return holds;
     }
 
     /**
-     * Returns how many values of a successful append are delivered. All are, whatever the window, because the whole
-     * append takes only one number in its session (rule T2).
+     * Returns how many values of a successful append are delivered. All values are delivered, however small the
+     * session's window is, because the whole append takes only one number in its session (rule T2).
      *
-     * @param window how many numbers its session may have outstanding
+     * @param window how many numbers the append's session may have outstanding
      */
     int valuesDelivered(int values, int window) {
         return values;

@@ -13,24 +13,25 @@ import java.util.List;
  * The settings of a learner.
  *
  * @param id the learner's configured id; 0 for the learner inside a client
- * @param ownSessions whether the learner is inside a client, where it starts at the present and follows only the
- *     sessions that it is told to expect
+ * @param ownSessions whether the learner is inside a client, where it skips the instances that are already decided and
+ *     follows only the sessions that it is told to expect
  * @param layout the cluster
  * @param quorums the quorums of the cluster
  * @param sessionFloor the smallest session limits that a cluster may be formed with; only a learner with
  *     {@code ownSessions} uses them
  * @param leaseNanos how long an acceptor remembers a registration; the learner registers again after a third of this
  *     time
- * @param sourceSilentNanos how long the source may send no message, or no vote while other acceptors vote, before
- *     another acceptor is asked for batches
+ * @param sourceSilentNanos how long the acceptor that supplies the batches may be silent, or send no vote while other
+ *     acceptors vote. After this time another acceptor is asked for batches
  * @param windowInstances how many undelivered instances are kept, a power of two
  * @param windowBytesMax how many bytes of undelivered batches are kept, in addition to the batch that is delivered next
  * @param resendInstancesMax how many instances are asked for at once
- * @param repairNanosMin the shortest time that a gap is given to close by itself before the learner asks for it
- * @param repairNanosMax the longest wait between two requests for the same gap
+ * @param repairNanosMin the shortest time that the learner waits for a missing instance to arrive before requesting it
+ * @param repairNanosMax the longest wait between two requests for the same missing instance
  * @param reportNanos how often the learner reports how far its log is durable, while that position changes
  * @param trim when, and whether, this learner asks acceptors to trim
- * @param catchUp whether the learner takes trimmed instances from another learner; if not, it stops when it needs one
+ * @param catchUp whether the learner takes trimmed instances from another learner; if not, it stops when it needs a
+ *     trimmed instance
  * @param storing how the delivered log is stored, and what counts as durable
  */
 public record LearnerSettings(
@@ -55,15 +56,15 @@ public record LearnerSettings(
      * When a learner asks acceptors to trim.
      *
      * @param allowed whether this learner may ask at all
-     * @param everyInstances after how many delivered instances it asks by itself
-     * @param everyBytes after how many delivered bytes it asks by itself, if that comes first
-     * @param slackInstances how many of the newest instances it leaves untrimmed, so that clients' learners are not cut
-     *     off
-     * @param goneNanos how long another learner must have been silent to be excluded
-     * @param othersFirstNanos how long it waits for another learner to ask for a trim that is due; 0 if no other
-     *     learner asks first
-     * @param takeOverNanos how long after new members take over it asks to trim what the former members decided. The
-     *     delay keeps clients' learners that are a little behind from being cut off
+     * @param everyInstances after how many delivered instances the learner asks for a trim automatically
+     * @param everyBytes after how many delivered bytes the learner asks for a trim automatically, if that comes first
+     * @param slackInstances how many of the newest instances the learner leaves untrimmed, so that the learners inside
+     *     clients can still get those instances
+     * @param goneNanos how long another learner must have been silent before acceptors may stop waiting for it
+     * @param othersFirstNanos how long the learner waits for another learner to ask for a trim that is due; 0 if no
+     *     other learner asks first
+     * @param takeOverNanos how long the learner waits after a change of members before it asks to trim the instances
+     *     that the former members decided. The delay lets the learners inside clients get those instances first
      */
     public record Trim(boolean allowed, long everyInstances, long everyBytes, long slackInstances, long goneNanos,
             long othersFirstNanos, long takeOverNanos) {
@@ -98,11 +99,12 @@ public record LearnerSettings(
      * How the delivered log is stored.
      *
      * @param durable whether the service stores the log; if not, every delivered instance counts as durable
-     * @param snapshotInstances after how many delivered instances there is a snapshot
-     * @param snapshotBytes after how many delivered bytes there is a snapshot, if that comes first
-     * @param snapshotSliceBytes how many bytes of a snapshot are written in a round; delivery waits until it is complete
-     * @param unstoredInstancesMax delivery waits while so many instances are delivered and not stored
-     * @param unstoredBytesMax delivery waits while so many bytes are delivered and not stored
+     * @param snapshotInstances after how many delivered instances a snapshot is taken
+     * @param snapshotBytes after how many delivered bytes a snapshot is taken, if that comes first
+     * @param snapshotSliceBytes how many bytes of a snapshot are written in a round; delivery waits until the snapshot
+     *     is complete
+     * @param unstoredInstancesMax delivery waits while this many instances are delivered but not stored
+     * @param unstoredBytesMax delivery waits while this many bytes are delivered but not stored
      */
     public record Storing(
             boolean durable,
@@ -208,8 +210,8 @@ public record LearnerSettings(
     }
 
     /**
-     * Returns a copy with the cluster's timing from {@code paxos.timing}. It sets the lease, and makes an acceptor
-     * count as silent after four missing beacons.
+     * Returns a copy with the cluster's timing from {@code paxos.timing}. The copy has the new lease, and counts an
+     * acceptor as silent after four missing beacons.
      */
     public LearnerSettings withTiming(long heartbeatNanos, long newLeaseNanos) {
         return withLeaseNanos(newLeaseNanos).withSourceSilentNanos(SILENT_HEARTBEATS * heartbeatNanos);

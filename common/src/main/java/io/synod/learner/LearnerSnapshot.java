@@ -13,8 +13,8 @@ import java.util.List;
 public final class LearnerSnapshot implements LearnerOutput {
 
     /**
-     * The size of the largest snapshot. While the state is larger, because clients have many values outstanding, no
-     * snapshot is taken, and a restart replays more of the log.
+     * The largest size of a snapshot, in bytes. The state can be larger when clients have many values outstanding. No
+     * snapshot is taken during that time, so a restart replays more of the log.
      */
     public static final int STATE_BYTES_MAX = 256 << 20;
 
@@ -24,17 +24,17 @@ public final class LearnerSnapshot implements LearnerOutput {
     private final int length;
 
     /**
-     * @param instance the last instance that it includes, 1 or more
+     * @param instance the last instance that the snapshot includes, 1 or more
      * @param logId the log
-     * @param state as {@link SnapshotWriter} writes it
+     * @param state the serialized state, as {@link SnapshotWriter} writes it
      */
     public LearnerSnapshot(long instance, LogId logId, Bytes state) {
         this(instance, logId, List.of(state));
     }
 
     /**
-     * @param parts the state in parts, because one large array may pause the garbage collector for longer than the
-     *     leader timeout
+     * @param parts the state in parts, because one large array may cause a garbage collection pause that is longer than
+     *     the leader timeout
      */
     LearnerSnapshot(long instance, LogId logId, List<Bytes> parts) {
         this.instance = instance;
@@ -56,14 +56,14 @@ public final class LearnerSnapshot implements LearnerOutput {
         return length;
     }
 
-    /** Writes the state into a buffer, which has room for it. */
+    /** Writes the state into a buffer, which must have room for {@link #length()} bytes. */
     public void writeTo(ByteBuffer out) {
         for (Bytes part : parts) {
             part.writeTo(out);
         }
     }
 
-    /** Returns the state in one array. This may copy the whole state, so do not call it on the loop's thread. */
+    /** Returns the state in one array. This may copy the whole state, so do not call it on the event loop's thread. */
     public Bytes state() {
         if (parts.size() == 1) {
             return parts.getFirst();

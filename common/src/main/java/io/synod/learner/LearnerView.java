@@ -8,22 +8,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a learner knows at one time.
  *
- * @param state what it does
- * @param detail why it stopped, or waits; or null
- * @param damage which part of its store is unreadable; or null
+ * @param state what the learner is doing
+ * @param detail why the learner has stopped or is waiting; null if it is doing neither
+ * @param damage which part of the learner's store is unreadable; null if the store is not damaged
  * @param logId the log
  * @param storageId the learner's storage id
  * @param delivered the last instance delivered
  * @param values how many values the log has delivered up to that instance, including those before this learner started
- * @param held the instance up to which its log is durable; without a store, the last instance delivered
+ * @param held the instance up to which the learner's log is durable; without a store, the last instance delivered
  * @param known the highest instance known to be decided
  * @param valueSource the id of the acceptor that is asked for batches
  * @param sessions how many sessions are open
  * @param keys how many idempotency keys are remembered
  * @param windowBytes how many bytes of undelivered batches wait
- * @param patienceMicros how long a gap is left to close by itself before it is asked for
+ * @param patienceMicros how long the learner waits for a missing instance to arrive before requesting it
  * @param acceptors the acceptors by id
- * @param counters how often things happened
+ * @param counters the learner's counters
  */
 public record LearnerView(
         State state,
@@ -43,27 +43,30 @@ public record LearnerView(
         List<AcceptorView> acceptors,
         LearnerStats counters) {
 
-    /** What a learner does. */
+    /** What a learner is doing. */
     public enum State {
-        /** It does not know yet where to begin. */
+        /** The learner does not know yet at which instance to begin. */
         STARTING,
-        /** It has delivered every instance that it knows to be decided. */
+        /** The learner has delivered every instance that it knows to be decided. */
         CURRENT,
-        /** It knows of decided instances that it has not delivered. */
+        /** The learner knows of decided instances that it has not delivered. */
         BEHIND,
-        /** It takes the log from another learner, or waits for one that has it: acceptors have trimmed what it needs. */
+        /**
+         * Acceptors have trimmed the instance that the learner needs next. The learner is taking the log from another
+         * learner, or is waiting for another learner that has the instance.
+         */
         CATCHING_UP,
-        /** It was removed, or is not added yet, so its log is incomplete. It still serves other learners. */
+        /** The learner was removed, or is not added yet, so its log is incomplete. It still serves other learners. */
         NO_MEMBER,
-        /** It stopped: the next instance is trimmed. */
+        /** The learner has stopped because the next instance is trimmed. */
         BELOW_TRIM,
-        /** It stopped: its log differs from other learners'. */
+        /** The learner has stopped because its log differs from the logs of other learners. */
         HASH_DIFFERS,
-        /** It stopped: an instance has two batches. */
+        /** The learner has stopped because an instance has two different batches. */
         TWO_VALUES,
-        /** It stopped: the acceptors have another log. */
+        /** The learner has stopped because the acceptors belong to another log. */
         OTHER_LOG,
-        /** It stopped: its store failed. */
+        /** The learner has stopped because its store failed. */
         STORE_FAILED;
 
         static State of(LearnerStopped.Reason reason) {
@@ -80,10 +83,10 @@ public record LearnerView(
     /**
      * An acceptor as the learner sees it.
      *
-     * @param id its id
-     * @param registered whether this learner is registered at it
-     * @param speaks whether it sent something lately, and votes in this learner's log
-     * @param trimPoint how far it has trimmed
+     * @param id the acceptor's id
+     * @param registered whether this learner is registered at the acceptor
+     * @param speaks whether the acceptor was heard recently, and votes in this learner's log
+     * @param trimPoint the instance up to which the acceptor has trimmed
      */
     public record AcceptorView(int id, boolean registered, boolean speaks, long trimPoint) {}
 

@@ -7,18 +7,20 @@ import io.synod.protocol.entry.LogEntry;
 
 /**
  * The protocol level at which each instance is read (rule M18). The level follows from the log alone, so it is the same
- * whether an instance is delivered, replayed from a store or taken from a peer. It never falls. Even a void change of
- * members raises it, because a learner that starts from a snapshot cannot tell which changes are void. Immutable.
+ * whether an instance is delivered, replayed from a store or taken from a peer. The level never falls. Even a void
+ * change of members, which never takes effect, raises the level, because a learner that starts from a snapshot cannot
+ * tell which changes are void. Immutable.
  *
  * @param present the level of the instance that was applied last
- * @param next the level that the log has named for later instances; {@code present} if it has named none
- * @param start the first instance of {@code next}
+ * @param next the level that the log has named for later instances; equal to {@code present} if the log has named no
+ *     higher level
+ * @param start the first instance that is read at the level {@code next}
  */
 record LogLevel(int present, int next, long start) {
 
     /**
-     * The level at which a log begins, unless its first batch has a level mark. Stored logs depend on this value, so it
-     * must not change with the level that a version writes.
+     * The level at which a log begins, unless its first batch has a {@link LogEntry.LevelMark}. Stored logs depend on
+     * this value, so it must stay the same when a later version supports a higher level.
      */
     static final LogLevel FIRST = new LogLevel(2, 2, 0);
 
@@ -33,7 +35,9 @@ record LogLevel(int present, int next, long start) {
                 : new LogLevel(now.present, change.next().level(), instance + change.distance());
     }
 
-    /** Returns a level raised to at least {@code level}, for a caller that knows that this level has begun. */
+    /**
+     * Returns this level raised to at least {@code level}. The caller must know that {@code level} has taken effect.
+     */
     LogLevel atLeast(int level) {
         return level <= present ? this : new LogLevel(level, Math.max(level, next), start);
     }

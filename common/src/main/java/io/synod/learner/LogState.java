@@ -7,11 +7,12 @@ import io.synod.protocol.message.PrefixHash;
 import java.util.List;
 
 /**
- * The state that results from the decided log up to a position: the session table, the idempotency keys, the ends of
- * streams, the consumers, the protocol level and the rolling hash. The state depends only on the log. So it can be
- * snapshotted, given to a peer, and rebuilt from a snapshot and the log after it.
+ * The state that results from the decided log up to a position: the session table, the idempotency keys, the last
+ * position of each stream, the consumers, the protocol level and the rolling hash. The state depends only on the log.
+ * So it can be snapshotted, given to a peer, and rebuilt from a snapshot and the log after it.
  *
- * <p>Inside a client it follows only that client's sessions, and is neither snapshotted nor compared. Not thread-safe.
+ * <p>Inside a client the state covers only that client's sessions, and is neither snapshotted nor compared with other
+ * learners. Not thread-safe.
  */
 public final class LogState {
 
@@ -42,7 +43,7 @@ public final class LogState {
         return new LogState(SessionTable.ofLog(SessionLimits.DEFAULT, rules), new RollingHash(), false, 0, 0);
     }
 
-    /** The state inside a client. */
+    /** Returns the initial state of the learner inside a client. */
     static LogState ofClient(SessionLimits floor, LearnerRules rules) {
         return new LogState(SessionTable.ofClient(floor, rules), new RollingHash(), true, 0, 0);
     }
@@ -50,7 +51,7 @@ public final class LogState {
     /**
      * Reads a snapshot.
      *
-     * @throws IllegalArgumentException if it is damaged or of another format
+     * @throws IllegalArgumentException if the snapshot is damaged or of another format
      */
     public static LogState of(LearnerSnapshot snapshot) {
         return of(snapshot, new LearnerRules());
@@ -69,7 +70,7 @@ public final class LogState {
         return state;
     }
 
-    /** The state that a store remembers. */
+    /** Rebuilds the state from a store's snapshot and from the batches after that snapshot. */
     static LogState of(LearnerRecovery recovery, LearnerRules rules) {
         LearnerSnapshot snapshot = recovery.snapshot();
         LogState state = snapshot == null ? empty(rules) : of(snapshot, rules);
@@ -79,14 +80,14 @@ public final class LogState {
         return state;
     }
 
-    /** The last instance that it includes; 0 if none. */
+    /** The last instance that was applied to this state; 0 if the state is empty. */
     public long position() {
         return position;
     }
 
     /**
-     * Raises the level to that of the members that decide the next instance. A client needs this because it has not
-     * seen the log from its start.
+     * Raises the protocol level to the level of the membership that decides the next instance. A client needs this
+     * because it has not seen the log from its start.
      */
     void useLevel(int ofMembers) {
         level = level.atLeast(ofMembers);
@@ -96,7 +97,7 @@ public final class LogState {
      * Applies the decided batch of the next instance. Inside a client the instance may be any later one.
      *
      * @param checksum the batch's checksum ({@link Bytes#checksum})
-     * @return what is delivered at this instance
+     * @return the values that are delivered at this instance
      */
     public List<Run> apply(long instance, long checksum, Bytes batch) {
         if (!ownSessions && instance != position + 1) {
@@ -152,7 +153,7 @@ public final class LogState {
         return writer.snapshot(position, logId);
     }
 
-    /** Begins a snapshot of the state as it is now; nothing may be applied until it is written. */
+    /** Begins a snapshot of the current state. No batch may be applied until the snapshot is completely written. */
     SnapshotWriter beginSnapshot() {
         return new SnapshotWriter(level, values, hash, sessions);
     }

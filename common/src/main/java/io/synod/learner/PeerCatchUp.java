@@ -5,8 +5,9 @@ import io.synod.role.Effects;
 import java.util.List;
 
 /**
- * Decides whether the acceptors can still show the learner's next instance, and catches up from a peer if they cannot.
- * The learner takes a snapshot that is ahead of it, and then the peer's log after that snapshot, instance by instance.
+ * Decides whether the acceptors can still supply the learner's next instance, and catches up from another learner (a
+ * peer) if they cannot. The learner takes a peer's snapshot that lies beyond its own position, and then the peer's log
+ * after that snapshot, instance by instance.
  */
 final class PeerCatchUp {
 
@@ -28,21 +29,24 @@ final class PeerCatchUp {
         this.delivery = delivery;
     }
 
-    /** Whether acceptors have trimmed what the learner needs next, so that a peer must give it. */
+    /** Whether acceptors have trimmed the instance that the learner needs next, so that a peer must supply it. */
     boolean isNeeded() {
         return needed;
     }
 
-    /** To be called when the learner has delivered something, or an acceptor has trimmed: {@link #check} depends on both. */
+    /**
+     * Makes the next {@link #check} examine the acceptors again. Call this when the learner has delivered an instance
+     * or an acceptor has trimmed, because either event may change the result.
+     */
     void checkSoon() {
         checkDue = true;
     }
 
     /**
-     * Checks whether the acceptors can show the next instance, if anything has changed since the last check.
+     * Checks whether the acceptors can supply the next instance, if anything has changed since the last check.
      *
-     * @return false if the learner cannot continue, because the acceptors cannot show the instance and catching up is
-     *     off
+     * @return false if the learner cannot continue, because the acceptors cannot supply the instance and catching up is
+     *     turned off
      */
     boolean check(long nowNanos, Effects effects) {
         if (!checkDue) {
@@ -64,9 +68,9 @@ final class PeerCatchUp {
     }
 
     /**
-     * Returns whether the acceptors can no longer show the next instance (rule S12). That is so if an acceptor has
-     * trimmed it, and too few other acceptors have voted for it at one ballot or may still do so. A reproposal cannot
-     * help, because the leader proposes nothing that an acceptor has trimmed.
+     * Returns whether the acceptors can no longer supply the next instance (rule S12). That is so if an acceptor has
+     * trimmed the instance, and the other acceptors cannot provide a quorum of votes at one ballot and the batch.
+     * Proposing the instance again cannot help, because the leader proposes nothing that an acceptor has trimmed.
      */
     private boolean isBelowTrim(long nowNanos) {
         long next = window.next();
@@ -93,9 +97,9 @@ final class PeerCatchUp {
     }
 
     /**
-     * Whether an acceptor may still send its vote. It is given up once it was asked often and sent none. Only a learner
-     * that has no other source keeps waiting for a silent acceptor. A learner that may catch up turns to a peer
-     * instead, and the learner inside a client begins again at the present.
+     * Whether an acceptor may still send its vote. The learner stops expecting the vote after many unanswered requests,
+     * unless the acceptor is silent and the learner has no alternative to waiting for it. A learner that may catch up
+     * can turn to a peer instead, and the learner inside a client can restart at the end of the log.
      */
     private boolean maySendVote(int acceptor, long nowNanos) {
         boolean hasNoOtherSource = !settings.catchUp() && !settings.ownSessions();
@@ -103,16 +107,16 @@ final class PeerCatchUp {
     }
 
     /**
-     * Whether it is still worth asking acceptors for the next instance. It is as long as some acceptor has not trimmed
-     * the instance, because that acceptor may come back.
+     * Whether it is still worth asking acceptors for the next instance. Asking is worthwhile as long as some acceptor
+     * has not trimmed the instance, because that acceptor may come back.
      */
     boolean asksAcceptors() {
         return !needed || acceptors.mayAnyHave(window.next());
     }
 
     /**
-     * Continues from a snapshot of this log if one is needed, it is ahead of the learner, and there is room. Returns
-     * whether the snapshot was used.
+     * Continues from a peer's snapshot of this log, and returns whether the snapshot was used. It is used only if the
+     * learner needs a peer, the snapshot is ahead of the learner, and delivery is not waiting.
      */
     boolean restore(LearnerSnapshot snapshot, LogState state, Effects effects) {
         if (!needed || !delivery.hasRoom() || snapshot.instance() < window.next()) {
@@ -126,7 +130,7 @@ final class PeerCatchUp {
 
     /**
      * Delivers a peer's batches, as far as they continue this log and there is room. Returns false if a batch differs
-     * from the one that the acceptors show to be decided, which means that the peer's log is wrong.
+     * from the batch that a quorum of acceptors has voted for, which means that the peer's log is wrong.
      */
     boolean learn(long first, List<Bytes> batches, long nowNanos, Effects effects) {
         for (int i = 0; i < batches.size() && delivery.hasRoom(); i++) {

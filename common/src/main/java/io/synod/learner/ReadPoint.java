@@ -3,11 +3,11 @@ package io.synod.learner;
 import io.synod.protocol.LogId;
 
 /**
- * The learner has delivered everything that was delivered anywhere before some reads began
- * ({@link Learner#askReadPoint}). An application that has applied the log up to this point can answer those reads
- * linearizably from its own state.
+ * Says that a group of reads may now be answered ({@link Learner#askReadPoint}). The learner has delivered everything
+ * that was delivered anywhere before those reads began. An application that has applied the log up to this point can
+ * answer the reads linearizably from its own state.
  *
- * @param question the number that these reads were given
+ * @param question the number that {@link Learner#askReadPoint} returned for these reads
  * @param logId the log
  * @param instance the last instance delivered; 0 for none
  */

@@ -14,11 +14,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out how far this learner must deliver before it may answer a read (rules M11 to M13). Every instance that was
- * delivered anywhere was accepted by a phase-2 quorum. So it is at or below the highest instance that any set of N - q2
- * + 1 acceptors has accepted. Any such set will do, and a read uses the set with the lowest result, because an acceptor
- * may name an instance that is never decided, and then die. No leader, lease or clock is involved. One question is in
- * progress at a time, and it serves all reads that began before it was first sent.
+ * Finds out how far this learner must deliver before it may answer a read (rules M11 to M13). The learner sends the
+ * acceptors a <i>question</i>, and each answers with the highest instance that it has accepted. Every instance that was
+ * delivered anywhere was accepted by a phase-2 quorum, so it is at or below the highest answer in any set of N - q2 + 1
+ * answers. A read uses the set of the lowest answers, because an acceptor may name an instance that is never decided,
+ * and then die. No leader, lease or clock is involved. One question is in progress at a time, and it serves all reads
+ * that began before it was first sent.
  */
 final class ReadQuestions {
 
@@ -31,7 +32,7 @@ final class ReadQuestions {
     private final RoundTripEstimator roundTrip = new RoundTripEstimator();
 
     private @Nullable Memberships memberships;
-    /** The newest question that was sent. */
+    /** The number of the newest question that was sent. */
     private long number;
     private long asked;
     private boolean underWay;
@@ -42,16 +43,16 @@ final class ReadQuestions {
     private int askedNumber;
     private int answered;
 
-    /** By acceptor: the lowest instance that it has named in an answer to this question. */
+    /** The lowest instance that each acceptor has named in its answers to the current question, by acceptor id. */
     private final long[] answers = new long[Quorums.ACCEPTORS_MAX];
 
     /**
-     * The last instance that former members decided. A read waits at least for it, because the acceptors that are asked
-     * may not have accepted it.
+     * The last instance that former members decided. A read waits at least until this instance is delivered, because
+     * the present acceptors may never have accepted it.
      */
     private long lastOfFormer;
 
-    /** With enough answers, the instance that must be delivered. */
+    /** The instance that must be delivered before the reads are served; valid once enough acceptors have answered. */
     private long highest;
 
     private boolean repeated;
@@ -59,7 +60,8 @@ final class ReadQuestions {
     private long waitNanos;
 
     /**
-     * @param random draws the number of the first question, so that an answer to a former incarnation does not count
+     * @param random draws the number of the first question, so that an answer to a question from before a restart does
+     *     not count
      */
     ReadQuestions(LearnerSettings settings, LearnerRules rules, RandomGenerator random) {
         this.layout = settings.layout();
@@ -120,7 +122,7 @@ final class ReadQuestions {
     }
 
     /**
-     * Whether the newest members include an acceptor's store. While this log's members are unknown, any store of a
+     * Whether the newest membership names an acceptor's store. While this log's members are unknown, any store of a
      * configured acceptor counts.
      */
     private boolean isOfMember(int acceptor, StorageId store) {
@@ -147,13 +149,13 @@ final class ReadQuestions {
     /**
      * Outputs a {@link ReadPoint} for the reads that may be answered, and sends the question for the reads that wait.
      *
-     * @param log the learner's log; nothing is asked before it is known
+     * @param log the learner's log; no question is sent before the log is known
      * @param delivered the last instance delivered
      */
     void onRound(LogId log, long delivered, long nowNanos, Effects effects) {
         if (underWay && (!log.equals(logId) || rules.asksAgain(askedNumber, membershipNumber()))) {
-            // Start again: answers about a former log refer to other instances, and former members do not know what the
-            // new members decide.
+            // Send the question anew. Answers about a former log refer to other instances, and former members do not
+            // know what the new members decide.
             begin(log, nowNanos, effects);
         }
         if (underWay && isAnswered() && delivered >= highest) {

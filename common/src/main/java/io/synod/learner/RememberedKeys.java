@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The idempotency keys of delivered values, from all sessions, with the position of each value. A key expires like a
- * session, when no entry has named it for more instances than the limits allow. When the table is full, the least
- * recently used key is forgotten, and counted. The whole table is a function of the log (rule S8).
+ * session, when no entry has named the key for more than {@link SessionLimits#expiryInstances} instances. When the
+ * table is full, the least recently used key is forgotten, and {@link #forgotten()} counts it. The table depends only
+ * on the log (rule S8).
  */
 final class RememberedKeys {
 
@@ -43,7 +44,7 @@ final class RememberedKeys {
 
     RememberedKeys() {}
 
-    /** Continues from the keys of a snapshot, given least recently used first. */
+    /** Restores the keys of a snapshot. The list must begin with the least recently used key. */
     RememberedKeys(List<Remembered> remembered) {
         for (Remembered one : remembered) {
             keys.put(one.key, one);
@@ -59,7 +60,7 @@ final class RememberedKeys {
         return keys.values();
     }
 
-    /** How many keys were forgotten before their time, because there was no room. */
+    /** How many keys were forgotten before they expired, because the table was full. */
     long forgotten() {
         return forgotten;
     }
@@ -70,8 +71,9 @@ final class RememberedKeys {
     }
 
     /**
-     * Returns the digest of an entry's key. If the key is marked as quoted and a value is remembered under the key with
-     * its quotes, that value moves to the key without quotes, and counts as used in this instance.
+     * Returns the digest of an entry's key, without quotes. The log may already hold a value whose key was stored with
+     * its quotes included (see {@link QuotedKey}). If the entry's key came in quotes and such a value is remembered,
+     * that value moves to the key without quotes, and the key counts as used in this instance.
      */
     Digest named(Bytes key, long instance) {
         Digest bare = Digest.of(QuotedKey.bare(key));
@@ -84,7 +86,7 @@ final class RememberedKeys {
         return bare;
     }
 
-    /** Forgets the keys that were unused for too long, as of an instance. */
+    /** Forgets the keys that have expired by the given instance. */
     void expire(long instance, SessionLimits limits) {
         Map.Entry<Digest, Remembered> longest = keys.firstEntry();
         while (longest != null && instance - longest.getValue().used > limits.expiryInstances()) {
@@ -102,7 +104,7 @@ final class RememberedKeys {
     /**
      * Remembers the key of a value that is delivered.
      *
-     * @return whether another key had to be forgotten for it
+     * @return whether another key had to be forgotten to make room
      */
     boolean remember(Remembered delivered, SessionLimits limits) {
         boolean full = keys.size() >= limits.keysMax();

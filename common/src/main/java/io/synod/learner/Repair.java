@@ -9,10 +9,11 @@ import io.synod.role.RoundTripEstimator;
 import java.util.List;
 
 /**
- * Closes gaps by asking the acceptors for missing votes and batches. The head of the window is <i>blocked</i> if it is
- * not ready although it, or a later instance, is known to be decided. Most gaps close by themselves, because votes and
- * batches merely travel separately. This class measures how long that takes, and sends a request only when the head is
- * blocked for longer. The requested ranges grow while they are answered, and shrink when they are not.
+ * Closes gaps by asking the acceptors for missing votes and batches. The <i>head</i> is the next instance to deliver.
+ * It is <i>blocked</i> if its votes or its batch are missing although it, or a later instance, is known to be decided.
+ * Most gaps close without a request, because votes and batches merely travel separately. This class measures how long
+ * such gaps last, and sends a request only when the head is blocked for longer. The requested ranges grow while
+ * requests are answered, and shrink when they are not.
  */
 final class Repair {
 
@@ -29,15 +30,15 @@ final class Repair {
     private final ComingBatches coming;
 
     /**
-     * How long a blocked head takes to become ready by itself. It is estimated like a round trip, but adapts more
-     * slowly.
+     * How long the missing votes or batch of the next instance take to arrive without a request. The estimate works
+     * like that of a round trip, but adapts more slowly.
      */
     private final RoundTripEstimator blockedTime = new RoundTripEstimator(16, 16, 0, 0);
 
     /** How long a request takes to be answered. */
     private final RoundTripEstimator replyTime = new RoundTripEstimator(8, 4, 4_000_000, 1_000_000);
 
-    /** Extra time to wait for a blocked head, which grows when requests turn out to have been needless. */
+    /** Extra time to wait before a missing instance is requested. It grows when requests turn out to be needless. */
     private long needlessNanos;
     private boolean needlessSeen;
 
@@ -71,8 +72,8 @@ final class Repair {
     }
 
     /**
-     * Sets the proposers that are asked to propose again. The leader of a newer membership also proposes again among
-     * the former acceptors.
+     * Sets the proposers that are asked to propose instances again. They may belong to a newer membership, because the
+     * leader of that membership also proposes earlier instances again, to the former acceptors.
      */
     void askProposers(List<NodeId> newProposers) {
         proposers = newProposers;
@@ -88,15 +89,15 @@ final class Repair {
         return Math.max(acceptors.watermark(), window.decidedMax());
     }
 
-    /** How long a blocked head is left to close by itself. */
+    /** Returns how long to wait for the next instance's missing votes or batch before requesting them. */
     long patienceNanos() {
         long patience = blockedTime.rtoNanos() + needlessNanos;
         return settings.repairNanosMin() + Math.min(patience, PATIENCE_NANOS_MAX);
     }
 
     /**
-     * Handles a requested batch that arrived after its instance was delivered. The request was needless, so the next
-     * one waits longer.
+     * Handles a requested batch that arrived after its instance was delivered. The request was needless, so the learner
+     * waits longer before its next request.
      */
     void onLateBatch(long instance) {
         if (!needlessSeen && attempts <= 1 && instance >= askedFirst && instance <= askedLast) {
@@ -134,7 +135,7 @@ final class Repair {
         if (nowNanos >= dueNanos) {
             askAgain(known, nowNanos, effects);
         } else if (overdue > askedLast && next <= askedLast && askedLast - next < span / 2) {
-            // Half of what was asked for has come: ask for the next part while the rest is on its way.
+            // Half of the requested instances have arrived. Request the next range while the rest is on its way.
             long last = lastOf(askedLast + 1, overdue);
             if (last > askedLast) {
                 ask(askedLast + 1, last, nowNanos, effects);
@@ -151,7 +152,8 @@ final class Repair {
         if (next > askedLast || overdue == 0) {
             dueNanos = overdue >= next ? nowNanos : nowNanos + patienceNanos();
         } else {
-            // This instance was requested together with others that have arrived, so its answer is on the way.
+            // This instance was requested together with earlier instances that have now arrived, so it is probably on
+            // its way too.
             waitNanos = replyWaitNanos();
             dueNanos = nowNanos + waitNanos;
         }
@@ -160,8 +162,8 @@ final class Repair {
     private void headCame(long next, long nowNanos) {
         long blockedNanos = nowNanos - headSinceNanos;
         needlessNanos -= needlessNanos / 16;
-        // A head that was blocked for longer than a reply takes was lost, and arrived only because another learner
-        // asked for it. That time says nothing about how long to wait.
+        // If the instance was missing for longer than a reply takes, its messages were lost, and it arrived only
+        // because another learner asked for it. Such a delay is no sample of how long to wait before a request.
         if (attempts == 0 && head > askedLast && blockedNanos <= replyWaitNanos()) {
             blockedTime.onSample(blockedNanos);
         } else if (attempts == 1) {
@@ -205,8 +207,8 @@ final class Repair {
     }
 
     /**
-     * Requests the missing parts of a range. Votes are requested from all acceptors, and batches from one acceptor,
-     * which changes with each attempt.
+     * Requests the missing parts of a range. Votes are requested from all acceptors, and batches from only one
+     * acceptor. Each attempt asks another acceptor for the batches.
      */
     private void ask(long first, long last, long nowNanos, Effects effects) {
         askedNanos = nowNanos;
@@ -231,8 +233,8 @@ final class Repair {
         int count = settings.layout().acceptors();
         int source = sourceOf(first, nowNanos);
         coming.askedOf(source);
-        // A batch that has already arrived is usually the decided one. Request only the votes, which settle that and
-        // cost less.
+        // A batch that has already arrived is usually the decided batch. So request only the votes, which show whether
+        // it is, and which take fewer bytes.
         boolean batches = !(overLinks && votes && window.hasBatch(first));
         for (int acceptor = 0; acceptor < count; acceptor++) {
             if (acceptor == source || votes && settings.layout().acceptorIds().contains(acceptor)
@@ -246,8 +248,8 @@ final class Repair {
     }
 
     /**
-     * Returns the acceptor to ask for batches: first the usual source, then the others in turn. An acceptor that is
-     * silent or has trimmed the instance is chosen only if no other is left.
+     * Returns the acceptor to ask for batches: first the acceptor that normally sends them, then the others in turn. An
+     * acceptor that is silent or has trimmed the instance is chosen only if no other acceptor is left.
      */
     private int sourceOf(long instance, long nowNanos) {
         int count = settings.layout().acceptors();
@@ -289,9 +291,7 @@ final class Repair {
         return true;
     }
 
-    /**
-     * Whether the next instance was requested so often that an acceptor that has not answered yet is not expected to.
-     */
+    /** Whether the next instance was requested so often that the learner expects no more answers from acceptors. */
     boolean hasAskedOften() {
         return blocked && attempts >= ATTEMPTS_MANY;
     }

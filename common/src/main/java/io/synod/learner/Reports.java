@@ -19,16 +19,19 @@ import org.jspecify.annotations.Nullable;
 final class Reports {
 
     private static final long NOTHING_YET = -1;
-    /** For how many leases a learner keeps sending the retraction, because some of these reports may be lost. */
+    /**
+     * For how many registration leases a learner keeps reporting that it holds nothing. It repeats this report because
+     * some copies may be lost.
+     */
     private static final int TAKING_BACK_LEASES = 3;
 
-    /** What is reported. */
+    /** What the learner's reports say. */
     private enum Mode {
-        /** Up to where the log is durable. */
+        /** The reports say how far the log is durable. */
         DURABLE,
-        /** That nothing is durable any more. */
+        /** The reports say that the learner holds nothing, which retracts its earlier reports. */
         TAKING_BACK,
-        /** Nothing at all. */
+        /** No reports are sent. */
         ENDED
     }
 
@@ -77,7 +80,7 @@ final class Reports {
         comparison.forget();
     }
 
-    /** Returns why this learner must stop, or null. */
+    /** Compares the hashes if a comparison is due. Returns why this learner must stop; null if it may continue. */
     @Nullable
     String compare(LogState state, long nowNanos) {
         if (!compareDue && nowNanos < comparison.nextDeadlineNanos()) {
@@ -88,8 +91,8 @@ final class Reports {
     }
 
     /**
-     * Retracts the earlier reports, because what they named is no longer durable. A report under a storage id of a
-     * higher generation voids all reports under the former id, even those that arrive after it.
+     * Retracts the earlier reports, because some of the reported instances are no longer durable. A report under a
+     * storage id of a higher generation cancels all reports under the former id, even reports that arrive later.
      *
      * @param drawn a random number for the new storage id
      */
@@ -98,7 +101,7 @@ final class Reports {
         atOnce = true;
     }
 
-    /** The storage id that reports name. */
+    /** The storage id under which this learner reports. */
     StorageId storageId() {
         return storageId;
     }
@@ -109,26 +112,26 @@ final class Reports {
     }
 
     /**
-     * Tells a leader how far the log is durable here, so that the leader does not remove the learner with the only copy
-     * (rule M22).
+     * Tells a leader how far this learner's log is durable, so that the leader does not remove a learner that has the
+     * only copy of trimmed instances (rule M22).
      */
     void answerProbe(NodeId leader, LogId logId, long durable, Effects effects) {
         effects.send(leader, new Report(storageId, logId, durable, List.of()));
     }
 
-    /** The learner stopped, and reports nothing more. */
+    /** Ends all reporting, because the learner has stopped. */
     void end() {
         mode = Mode.ENDED;
     }
 
     /**
      * Starts retracting the reports, because the learner has stopped and its log may be wrong. For a while the learner
-     * reports that it holds nothing, so that no acceptor trims on the strength of an earlier report. It reports its
-     * hashes too, because the other learners may not have received them yet, and could not otherwise find the
-     * difference.
+     * reports that it holds nothing, so that no acceptor relies on an earlier report when it trims. It reports its
+     * hashes too, because the other learners may not have received the hashes yet, and need them to detect that the
+     * logs differ.
      *
-     * @param hashes whether to report the hashes; false if an earlier run did, because the other learners may have been
-     *     repaired since
+     * @param hashes whether to report the hashes; false if an earlier run already reported them, because the other
+     *     learners may have been repaired since
      */
     void takeBack(boolean hashes) {
         mode = Mode.TAKING_BACK;
@@ -136,7 +139,7 @@ final class Reports {
     }
 
     /**
-     * Reports when it is time.
+     * Sends a report if one is due.
      *
      * @param durable the instance up to which the log is durable
      */

@@ -49,7 +49,7 @@ final class RollingHash {
         return hash;
     }
 
-    /** The kept hashes by rising instance. */
+    /** Returns the recorded hashes, oldest first. */
     List<PrefixHash> kept() {
         return new ArrayList<>(kept);
     }

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class Session {
 
     /**
-     * Values decided before their turn.
+     * Values that were decided before values with lower numbers, and are buffered until those values are decided too.
      *
      * @param values a part of a block, copied so that it does not keep the batch's whole array in memory
-     * @param key the digest of the idempotency key of a single value; null if it has none
+     * @param key the digest of the idempotency key of a single value; null if there is no key
      */
     record Buffered(LogEntry.Values values, @Nullable Digest key) {}
 
@@ -39,7 +39,7 @@ final class Session {
     /** How many other sessions were used since this one was last used; counted only inside a client. */
     int othersUsed;
 
-    /** How many openings the log has had since this session was last used; counted only inside a client. */
+    /** How many opening entries the log has had since this session was last used; counted only inside a client. */
     int openedSince;
 
     boolean renewalAsked;
@@ -48,12 +48,16 @@ final class Session {
     long bufferedSince;
 
     /**
-     * The most that the values of all sessions could have cost in buffers, summed up to {@link #bufferedSince}
-     * ({@link SessionTable}); counted only inside a client.
+     * The running total of buffer costs that {@link SessionTable} had reached before the instance
+     * {@link #bufferedSince}; kept only inside a client. The growth of that total since then is an upper bound on the
+     * bytes that all sessions have added to their buffers.
      */
     long sessionsCostThen;
 
-    /** For each block that was decided before its turn, how many bytes its envelope left out; only inside a client. */
+    /**
+     * How many bytes were left out of each buffered block because only its envelope (the block without the bytes of its
+     * values) was received. It is used only inside a client.
+     */
     private @Nullable TreeMap<Numbers, Integer> leftOut;
 
     private long leftOutBytes;
@@ -73,7 +77,7 @@ final class Session {
         return buffered == null ? List.of() : buffered.values();
     }
 
-    /** Returns the buffered values of the lowest number, or null. */
+    /** Returns the buffered piece with the lowest numbers; null if nothing is buffered. */
     @Nullable
     Buffered firstBuffered() {
         Map.Entry<Long, Buffered> first = buffered == null ? null : buffered.firstEntry();
@@ -87,7 +91,10 @@ final class Session {
         }
     }
 
-    /** Returns the first buffered values that end above {@code number}, or null. */
+    /**
+     * Returns the first buffered piece that has a value with a number of {@code number} or higher; null if there is no
+     * such piece.
+     */
     @Nullable
     Buffered bufferedAbove(long number) {
         if (buffered == null) {
@@ -101,7 +108,7 @@ final class Session {
         return after == null ? null : after.getValue();
     }
 
-    /** Buffers values until their turn. None of them may be buffered already. */
+    /** Buffers values until all values with lower numbers are delivered. None of the values may be buffered already. */
     void buffer(Buffered values) {
         if (buffered == null) {
             buffered = new TreeMap<>();
@@ -110,7 +117,7 @@ final class Session {
         bufferedBytes += values.values().body().length();
     }
 
-    /** Returns how many bytes the buffered values count for against the limit that all sessions share. */
+    /** Returns how many bytes this session uses of the buffer limit that all sessions share, overhead included. */
     long bufferedCost() {
         return buffered == null ? 0 : bufferedBytes + (long) SessionLimits.BUFFERED_OVERHEAD_BYTES * buffered.size();
     }
@@ -121,8 +128,8 @@ final class Session {
     }
 
     /**
-     * Records how many bytes the envelope left out of a block that was decided before its turn. A repeated block counts
-     * once.
+     * Records how many bytes are missing from a block that must be buffered, because only its envelope (the block
+     * without the bytes of its values) was received. A repeated block counts once.
      */
     void leaveOut(LogEntry.Values block, int bytes) {
         if (bytes == 0) {
@@ -135,7 +142,7 @@ final class Session {
         leftOutBytes += before == null ? bytes : bytes - before;
     }
 
-    /** Returns an upper bound on the bytes that envelopes left out of the buffered values. */
+    /** Returns an upper bound on the bytes that are missing from the buffered blocks; see {@link #leaveOut}. */
     long leftOutBytes() {
         while (leftOut != null && !leftOut.isEmpty() && leftOut.firstKey().end() <= next) {
             leftOutBytes -= leftOut.pollFirstEntry().getValue();

@@ -6,19 +6,22 @@ import io.synod.protocol.SessionId;
  * A session has ended.
  *
  * @param session the session
- * @param reason why
- * @param certain whether it is certain that no further value of it is ever delivered. If not, a value that was sent and
- *     not delivered has an unknown outcome
+ * @param reason why the session ended
+ * @param certain whether it is certain that no further value of the session is ever delivered. If this is false, the
+ *     outcome of a value that was sent but not delivered is unknown
  */
 public record SessionEnded(SessionId session, Reason reason, boolean certain) implements LearnerOutput {
 
     /** Why a session ended. */
     public enum Reason {
-        /** An entry of the log closed it. */
+        /** An entry of the log closed the session. */
         CLOSED,
-        /** Too many instances passed since it was used. */
+        /** Too many instances passed since the session was last used. */
         EXPIRED,
-        /** The table was full, and this session was the longest idle. */
+        /**
+         * The session table was full and this session had been idle for longest, or too many values were buffered.
+         * Inside a client it means only that other learners may have ended the session for one of these reasons.
+         */
         EVICTED
     }
 }

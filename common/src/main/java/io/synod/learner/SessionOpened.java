@@ -3,12 +3,12 @@ package io.synod.learner;
 import io.synod.protocol.SessionId;
 
 /**
- * An opening entry was delivered. It either opened a new session, or repeated the nonce of an open session and was
- * given that session.
+ * An opening entry was delivered. The entry either opened a new session, or repeated the nonce of a session that is
+ * already open. In the second case this event names that open session.
  *
- * @param nonceHigh the high half of the opening's nonce
- * @param nonceLow the low half
+ * @param nonceHigh the high half of the entry's nonce
+ * @param nonceLow the low half of the entry's nonce
  * @param session the session
- * @param window how many values the session may have outstanding; may be less than the opening asked for
+ * @param window how many values the session may have outstanding; it may be less than the entry asked for
  */
 public record SessionOpened(long nonceHigh, long nonceLow, SessionId session, int window) implements LearnerOutput {}

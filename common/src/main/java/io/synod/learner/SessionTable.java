@@ -20,17 +20,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns decided batches into deliveries: each value of a session once, in the order of their numbers, and of those that have
- * an idempotency key only the first of each (rule S8). It follows from the log only. {@code docs/protocol.md}, "Sessions"
- * and "Idempotency keys", is its specification.
+ * Turns decided batches into delivered values. Each value of a session is delivered once, in the order of the values'
+ * numbers. Among values with the same idempotency key, only the first is delivered (rule S8). The table depends only on
+ * the log. It is specified in {@code docs/protocol.md}, "Sessions" and "Idempotency keys".
  *
- * <p>Inside a client it did not see the log from its start. There it follows only the sessions that it was told to expect, goes by
- * the smallest limits that a cluster may have, and gives up a session as soon as a table of those limits could have dropped it. It does
- * not know the keys: of a value that has one it says only that its turn came.
+ * <p>Inside a client the table has not seen the log from its start, so it follows only the sessions that it was told to
+ * expect. It assumes the smallest limits that a cluster may have, and gives up a session as soon as a table with those
+ * limits could have dropped the session. It does not know the idempotency keys either. So when it outputs a value with
+ * a key, that means only that the session has reached the value's number.
  */
 final class SessionTable {
 
-    /** Names a session before it is open. */
+    /** The random number that identifies a session before the session has an id. */
     record Nonce(long high, long low) {}
 
     /** How many values were not delivered, and why. */
@@ -40,7 +41,10 @@ final class SessionTable {
         long malformed;
     }
 
-    /** A session needs no renewal before the log had openings for this part of the table: only openings drop sessions. */
+    /**
+     * A session is renewed to keep its place in a full table only after {@code sessionsMax / OPENINGS_DIVISOR} opening
+     * entries since its last use. The reason is that only an opening entry drops a session from a full table.
+     */
     private static final int OPENINGS_DIVISOR = 8;
 
     private static final Comparator<Session> LONGEST_IDLE =
@@ -55,23 +59,26 @@ final class SessionTable {
     private final LinkedHashMap<SessionId, Session> sessions = new LinkedHashMap<>();
     private final LinkedHashMap<Nonce, Session> byNonce = new LinkedHashMap<>();
     private final TreeSet<Session> byIdleness = new TreeSet<>(LONGEST_IDLE);
-    /** Those that have buffered values. */
+    /** The sessions that have buffered values, beginning with the session that has waited longest. */
     private final TreeSet<Session> waiting = new TreeSet<>(LONGEST_WAITING);
     private final RememberedKeys keys;
     private final Counters counters = new Counters();
     private final AppendVerdicts verdicts = new AppendVerdicts();
 
-    /** Is null until the log has had an append, and inside a client. */
+    /** The table of streams and consumers. It is null until the log's first append, and always null inside a client. */
     private @Nullable StreamTable streams;
 
     private SessionLimits limits;
     private long bufferedCost;
-    /** What the values of all sessions in the log could have cost, buffered; counted only inside a client. */
+    /**
+     * A running total of the bytes that all blocks in the log would have cost at most if they had been buffered. It is
+     * counted only inside a client.
+     */
     private long sessionsCost;
-    /** The same before the instance that is applied now. */
+    /** The value of {@link #sessionsCost} before the instance that is being applied. */
     private long sessionsCostBefore;
 
-    // Of the instance that is applied now.
+    // The following fields describe the instance that is being applied.
     private int level = Levels.OLDEST;
     private boolean envelopes;
     private Bytes applied = Bytes.EMPTY;
@@ -94,7 +101,7 @@ final class SessionTable {
         return new SessionTable(configured, null, new RememberedKeys(), rules);
     }
 
-    /** The table that a snapshot remembers. */
+    /** Rebuilds a table from the contents of a snapshot. */
     static SessionTable restored(
             SessionLimits limits, List<Session> open, RememberedKeys keys, @Nullable StreamTable streams,
             LearnerRules rules) {
@@ -123,7 +130,7 @@ final class SessionTable {
         return sessions.size();
     }
 
-    /** What the buffered values of all sessions count against their bound. */
+    /** How many bytes the sessions together use of the limit on buffered values, overhead included. */
     long bufferedCost() {
         return bufferedCost;
     }
@@ -133,7 +140,7 @@ final class SessionTable {
         return keys;
     }
 
-    /** What is known of streams and consumers; null until the log has had an append. */
+    /** The table of streams and consumers; null until the log's first append. */
     @Nullable
     StreamTable streams() {
         return streams;
@@ -148,12 +155,15 @@ final class SessionTable {
         return sessions.values();
     }
 
-    /** Inside a client: the session opened by this nonce is its own. To be called before the opening is sent. */
+    /**
+     * Makes the table inside a client follow the session that an opening entry with this nonce will open. Call this
+     * before the entry is sent.
+     */
     void expectNonce(long nonceHigh, long nonceLow) {
         expected.add(new Nonce(nonceHigh, nonceLow));
     }
 
-    /** Inside a client: this session is not followed any more. */
+    /** Makes the table inside a client stop following a session. */
     void forget(SessionId id) {
         Session session = sessions.get(id);
         if (session != null) {
@@ -164,7 +174,7 @@ final class SessionTable {
     /**
      * Applies the batch of the next instance.
      *
-     * @return what is delivered at this instance; {@link #events} has what became of sessions in it
+     * @return the values that are delivered at this instance; {@link #events} then says what happened to sessions
      */
     List<Run> apply(long appliedInstance, Bytes batch) {
         instance = appliedInstance;
@@ -209,19 +219,22 @@ final class SessionTable {
         return runs;
     }
 
-    /** Inside a client: says whether the batches from now on are {@link io.synod.protocol.entry.Envelopes}. */
+    /**
+     * Sets whether the following batches are {@link io.synod.protocol.entry.Envelopes}, which lack the bytes of their
+     * values. Only the table inside a client gets envelopes.
+     */
     void useEnvelopes(boolean areEnvelopes) {
         envelopes = areEnvelopes;
     }
 
-    /** Says which protocol level governs the instances from now on. */
+    /** Sets the protocol level at which the following instances are read. */
     void useLevel(int newLevel) {
         level = newLevel;
     }
 
     /**
-     * What became of sessions in the instance applied last, in order. It is to be handed out after the deliveries of that
-     * instance: a session that ended in it may have delivered values before.
+     * Returns the events of sessions in the instance that was applied last, in order. Output these events after the
+     * instance's values, because a session may deliver values and then end in the same instance.
      */
     List<LearnerOutput> events() {
         return events;
@@ -275,7 +288,7 @@ final class SessionTable {
         events.add(new SessionOpened(session.nonceHigh, session.nonceLow, session.id, session.window));
     }
 
-    /** Marks the session that an entry names as used; returns null if it is not open, or not followed. */
+    /** Marks the session that an entry names as used; returns null if the session is not open, or not followed. */
     private @Nullable Session use(SessionId id) {
         Session session = sessions.get(id);
         if (session != null && session.used != instance) {
@@ -291,13 +304,15 @@ final class SessionTable {
     }
 
     /**
-     * Takes values of a session; if there is a key, it is one value.
+     * Delivers, buffers or drops a block of a session's values. A block with a key has exactly one value.
      *
-     * @param leftOutBytes how much longer they are in the batch, of which these are the envelopes
+     * @param leftOutBytes how many bytes of the block are missing because only its envelope was received; 0 for a whole
+     *     block
      */
     private void values(LogEntry.Values values, @Nullable Digest key, int leftOutBytes) {
         if (uses != null) {
-            // What is buffered already may cut new values into pieces, but over all there are no more than twice as many.
+            // Values that are already buffered may cut a new block into pieces. In total there are at most twice as
+            // many pieces as blocks, so each block counts with the overhead of two pieces.
             sessionsCost += values.body().length() + leftOutBytes + 2 * SessionLimits.BUFFERED_OVERHEAD_BYTES;
         }
         Session session = use(values.session());
@@ -333,7 +348,11 @@ final class SessionTable {
         }
     }
 
-    /** Envelopes do not say how long each value is, so near the bound they do not show which part of a block is buffered. */
+    /**
+     * Returns whether a session may exceed its buffer limit if the bytes that envelopes left out are counted. Envelopes
+     * do not give the length of each value, so near the limit the client cannot tell which part of a block other
+     * learners buffer.
+     */
     private static boolean mayExceedBuffered(Session session, LogEntry.Values values) {
         long leftOutBytes = session.leftOutBytes();
         return leftOutBytes > 0 && session.bufferedBytes() + leftOutBytes
@@ -349,7 +368,8 @@ final class SessionTable {
         if (key != null && uses == null && !isFirst(key, Digest.of(onlyValueOf(values)))) {
             return;
         }
-        // Whether a value with a key is among the deliveries is not known inside a client.
+        // The table inside a client does not know whether a value with a key is delivered or is a duplicate. So the
+        // indexes in this instance are unknown from here on.
         indexKnown &= uses == null || key == null;
         add(values);
     }
@@ -370,15 +390,21 @@ final class SessionTable {
         return ValueBlocks.valuesIn(single.body()).iterator().next();
     }
 
-    /** Returns the append that a value with a key is; null for any other value, below level 3, and inside a client. */
+    /**
+     * Decodes a value with a key as an append. Returns null if the value is not an append, if the protocol level is
+     * below 3, or if this table is inside a client.
+     */
     private @Nullable AtomicAppend appendIn(LogEntry.Values values, @Nullable Digest key) {
         return key == null || uses != null || level < Levels.LINKS ? null : AtomicAppend.read(onlyValueOf(values));
     }
 
-    /** Reaches the verdict of an append whose turn has come (rules T1 to T4). Its values all have the append's one number. */
+    /**
+     * Decides whether an append succeeds, and applies it if so (rules T1 to T4). It is called when the session reaches
+     * the append's number. All values of the append share that one number.
+     */
     private void judge(AtomicAppend append, LogEntry.Values single, Digest key) {
         if (streams == null) {
-            // No stream is remembered yet, so any may have a value just before this place.
+            // No stream is remembered yet, so any stream may have a value just before this position.
             streams = new StreamTable(new Place(instance, index - 1), limits, rules);
         }
         StreamTable table = streams;
@@ -400,7 +426,7 @@ final class SessionTable {
                 .forEach(value -> add(new LogEntry.Values(single.session(), single.firstNumber(), 1, value)));
     }
 
-    /** Whether a value is the first under its key, which is remembered for it then. */
+    /** Returns whether a value is the first value under its key. If so, the key is remembered with this value. */
     private boolean isFirst(Digest key, Digest value) {
         RememberedKeys.Remembered known = keys.find(key);
         if (known != null && !rules.deliversKeyAgain()) {
@@ -419,14 +445,14 @@ final class SessionTable {
         return true;
     }
 
-    /** Buffers what of a block lies inside the window and is not buffered already. */
+    /** Buffers those values of a block that lie inside the session's window and are not buffered already. */
     private void buffer(Session session, LogEntry.Values values, @Nullable Digest key) {
         long end = Math.min(values.endNumber(), session.next + session.window);
         long number = values.firstNumber();
         if (end < values.endNumber()) {
             counters.refused += values.endNumber() - Math.max(number, end);
         }
-        // The session may end itself, as the one that has waited longest.
+        // Buffering may exceed the shared limit and so end this very session, if it has waited longest.
         while (number < end && sessions.get(session.id) == session) {
             Session.Buffered above = session.bufferedAbove(number);
             long free = above == null ? end : Math.min(end, Math.max(number, above.values().firstNumber()));
@@ -466,8 +492,9 @@ final class SessionTable {
     }
 
     /**
-     * Inside a client, which does not know what others wait for: gives up the sessions that may have been ended for it. A session can be the
-     * longest waiting of too much only when as much has come since it began to wait.
+     * Gives up the client's sessions that other learners may have ended because too many values were buffered. The
+     * client does not see the buffers of other sessions. But learners end only the session that has waited longest, so
+     * a session is safe until the blocks decided since it began to wait exceed the shared limit.
      */
     private void giveUpWaiting() {
         while (!waiting.isEmpty() && rules.exceedsBuffered(sessionsCost - waiting.first().sessionsCostThen)) {
@@ -475,7 +502,10 @@ final class SessionTable {
         }
     }
 
-    /** Delivers what waited for the values just delivered. A buffered value that came again meanwhile is a duplicate. */
+    /**
+     * Delivers the buffered values that were waiting for the values just delivered. A buffered value that was meanwhile
+     * delivered from another block counts as a duplicate.
+     */
     private void deliverBuffered(Session session) {
         long before = session.bufferedCost();
         deliverInTurn(session);
@@ -512,7 +542,10 @@ final class SessionTable {
         }
     }
 
-    /** Inside a client, before an opening: gives up the sessions that the smallest table could drop for it. */
+    /**
+     * Gives up the client's sessions that a table of the smallest size could drop to make room for a new session. It is
+     * called only inside a client, before each opening entry.
+     */
     private void giveUp() {
         List<Session> lost = new ArrayList<>();
         for (Session session : byIdleness) {
@@ -526,8 +559,9 @@ final class SessionTable {
     }
 
     /**
-     * Inside a client: says which sessions are halfway to being lost. Only an opening drops a session from a full table. So while
-     * there are no openings no renewal is asked for: idle sessions would otherwise renew each other for ever.
+     * Asks the client to renew each session that is halfway to expiring or to being dropped from a full table. Only an
+     * opening entry drops a session, so the second case requires that sessions were opened meanwhile. Otherwise the
+     * renewals of idle sessions would trigger each other for ever.
      */
     private void askRenewals() {
         for (Session session : byIdleness) {

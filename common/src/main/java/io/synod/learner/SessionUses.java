@@ -7,9 +7,9 @@ import java.util.LinkedHashMap;
 
 /**
  * Counts, for each session of this client, how many distinct other sessions were used since its last use. The learner
- * inside a client does not know the session table. But a table of n sessions can evict a session as the longest idle
- * only if n - 1 others were used in the same instance or later. Uses within one instance count against each other
- * whatever their order, because among equally idle sessions the table evicts the one with the lowest id.
+ * inside a client does not know the session table. But a table of n sessions can evict a session only if n - 1 other
+ * sessions were used in the instance of its last use or later. The order of uses within one instance does not matter,
+ * because among equally idle sessions the table evicts the session with the lowest id.
  */
 final class SessionUses {
 
@@ -31,14 +31,16 @@ final class SessionUses {
         usedInInstance = 0;
     }
 
-    /** Counts an opening entry of the log for each of this client's sessions. */
+    /**
+     * Records that the log has an opening entry, by raising the count of openings in each of this client's sessions.
+     */
     void opening(Collection<Session> own) {
         for (Session mine : own) {
             mine.openedSince++;
         }
     }
 
-    /** A session was used in the current instance. */
+    /** Records that a session was used in the current instance, and updates the counts of this client's sessions. */
     void used(SessionId session, Collection<Session> own) {
         Long before = uses.remove(session);
         uses.put(session, instance);

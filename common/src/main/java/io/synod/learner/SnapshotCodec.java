@@ -18,23 +18,28 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes a {@link LogState} in big-endian order. Format 3 is written until the log names a protocol level above 2, so
- * that earlier versions can read the snapshot. After that format 4 is written, which adds the level, and from the first
- * append on format 5, which adds the streams. Format 2 is only read, and lacks the field "buffered since instance". In
- * this layout each number after a field is its size in bytes:
+ * that earlier versions can read the snapshot. After that, format 4 is written, which adds the level. From the log's
+ * first append on, format 5 is written, which adds the streams. Format 2 is only read, and lacks the field "buffered
+ * since instance". In the following layout, the number after each field is the field's size in bytes:
  *
  * <pre>
- *   format 4
- *   from format 4 on: level 1, next level 1, its first instance 8
+ *   format number 4
+ *   from format 4 on: level 1, next level 1, first instance of the next level 8
  *   values delivered 8, rolling hash 8
- *   kept hashes: how many 4, each: instance 8, hash 8
+ *   kept hashes: count 4, each: instance 8, hash 8
  *   limits: sessions 4, window 4, expiry 8, keys 4
- *   sessions: how many 4, each: opened at instance 8, ordinal 4, nonce 16, window 4, next number 8, used 8,
- *     buffered since instance 8, buffered values: how many 4, each: first number 8, count 4, bytes 4, with a key 1 (0 or 1), the key's digest 16 if
- *     it has one, and as many bytes
- *   keys, the longest unused first: how many 4, each: digest 16, digest of the value 16, delivered at instance 8, index 4,
- *     used 8
- *   in format 5: the floor 12; consumers: how many 4, each: length of the name 1, name, position 12, time of the last move 8;
- *     streams, the longest unwritten first: how many 4, each: hash 8, last position 12
+ *   sessions: count 4, each:
+ *     opened at instance 8, ordinal 4, nonce 16, window 4, next number 8, last used at instance 8,
+ *     buffered since instance 8
+ *     buffered pieces: count 4, each:
+ *       first number 8, count of values 4, length 4, has a key 1 (0 or 1), digest of the key 16 (only with a key),
+ *       the values (as many bytes as the length says)
+ *   keys, least recently used first: count 4, each:
+ *     digest of the key 16, digest of the value 16, delivered at instance 8, index 4, last used at instance 8
+ *   only in format 5:
+ *     floor 12
+ *     consumers: count 4, each: length of the name 1, name, position 12, time of the last move 8
+ *     streams, least recently written first: count 4, each: hash 8, last position 12
  * </pre>
  */
 final class SnapshotCodec {
@@ -54,7 +59,7 @@ final class SnapshotCodec {
     static final int STREAM_BYTES = Long.BYTES + Place.BYTES;
     private static final int CONSUMER_BYTES_MIN = 1 + Place.BYTES + Long.BYTES;
 
-    /** What was read. */
+    /** The decoded contents of a snapshot. */
     record Content(
             LogLevel level,
             long values,
@@ -70,7 +75,8 @@ final class SnapshotCodec {
     /** Returns an upper bound on the size of a snapshot, without visiting each session. */
     static long lengthMax(RollingHash hash, SessionTable table) {
         StreamTable streams = table.streams();
-        // Buffered values count for more bytes than they take in a snapshot, so their cost is an upper bound.
+        // The cost of buffered values includes more overhead than a snapshot needs for them, so the cost is an upper
+        // bound on their size here.
         return headLength(hash) + (long) SESSION_BYTES * table.size() + table.bufferedCost()
                 + Integer.BYTES + (long) KEY_BYTES * table.keys().size()
                 + (streams == null ? 0 : streamsHeadLengthMax(streams) + (long) STREAM_BYTES * streams.ends().size());
@@ -134,7 +140,7 @@ final class SnapshotCodec {
                 + streams.consumers().size() * (CONSUMER_BYTES_MIN + StreamLimits.NAME_BYTES_MAX);
     }
 
-    /** Writes the floor and the consumers of a stream table, and the number of stream ends that follow. */
+    /** Writes the floor and the consumers of a {@link StreamTable}, and the number of streams that follow. */
     static void writeHead(StreamTable streams, ByteBuffer out) {
         streams.floor().writeTo(out);
         out.putInt(streams.consumers().size());
@@ -165,9 +171,9 @@ final class SnapshotCodec {
     }
 
     /**
-     * Reads what {@link SnapshotWriter} wrote.
+     * Decodes a snapshot that {@link SnapshotWriter} wrote.
      *
-     * @throws IllegalArgumentException if it is damaged or of another format
+     * @throws IllegalArgumentException if the snapshot is damaged or of another format
      */
     static Content read(Bytes bytes, LearnerRules rules) {
         ByteBuffer in = bytes.buffer();
@@ -230,7 +236,7 @@ final class SnapshotCodec {
     }
 
     /**
-     * Reads a count of items, and refuses it if it exceeds {@code max} or the remaining bytes cannot hold the items.
+     * Reads a count of items, and throws if the count exceeds {@code max} or the remaining bytes cannot hold the items.
      */
     private static int count(ByteBuffer in, int bytesEach, int max) {
         int count = in.getInt();

@@ -13,12 +13,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a snapshot in slices, so that no round of the loop takes long. Writing a snapshot with two million keys at
- * once would take longer than the leader timeout. Nothing may be applied to the state until the snapshot is complete.
+ * Writes a snapshot in slices, so that no round of the event loop takes long. Writing a snapshot with two million keys
+ * at once would take longer than the leader timeout. Nothing may be applied to the state until the snapshot is
+ * complete.
  */
 final class SnapshotWriter {
 
-    /** The size of a part. It is small enough that no garbage collector treats it as a large object. */
+    /**
+     * The size of each array that holds a part of the snapshot. It is small enough that no garbage collector treats
+     * such an array as a large object.
+     */
     private static final int PART_BYTES = 256 << 10;
 
     private final List<Bytes> parts = new ArrayList<>();
@@ -29,7 +33,7 @@ final class SnapshotWriter {
     private Iterator<Session.Buffered> buffered = Collections.emptyIterator();
     private boolean inKeys;
 
-    /** The table of streams until its head is written; null if there is none. */
+    /** The table of streams; null if the log has no such table, or once its floor and consumers are written. */
     private @Nullable StreamTable streams;
 
     private Iterator<Map.Entry<Long, Place>> ends = Collections.emptyIterator();
@@ -56,7 +60,7 @@ final class SnapshotWriter {
         return isComplete();
     }
 
-    /** Returns how many bytes were written. */
+    /** Writes the next item of the snapshot, and returns how many bytes were written. */
     private int writeNext() {
         if (buffered.hasNext()) {
             Session.Buffered next = buffered.next();
@@ -112,7 +116,7 @@ final class SnapshotWriter {
         return inKeys && !keys.hasNext() && streams == null && !ends.hasNext();
     }
 
-    /** Returns the snapshot; called once, when it is complete. */
+    /** Returns the finished snapshot. Call this only once, after {@link #write} has returned true. */
     LearnerSnapshot snapshot(long instance, LogId logId) {
         endPart();
         return new LearnerSnapshot(instance, logId, parts);

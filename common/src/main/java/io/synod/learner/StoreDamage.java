@@ -1,8 +1,8 @@
 package io.synod.learner;
 
 /**
- * The part of a learner's store that was durable but turned out to be unreadable. Only the records that were read are
- * known to be damaged, and more may be damaged between them.
+ * The part of a learner's store that was durable but turned out to be unreadable. Damage is found only when a record is
+ * read, so the records between the first and the last damaged instance may be damaged too.
  *
  * @param first the lowest instance whose record, or snapshot, cannot be read
  * @param last the highest such instance

@@ -13,9 +13,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The state that learners need to judge appends (rules T5, T8): where the most recently written streams end, the floor
- * up to which ends have been forgotten, and the consumers. The table is a function of the log, and begins with the
- * log's first append.
+ * The state that learners need to check the conditions of appends (rules T5, T8). It holds the consumers, the
+ * <i>end</i> (the last value's position) of each recently written stream, and the <i>floor</i>, which is the highest
+ * position at which a forgotten stream may have a value. The table depends only on the log, and begins with the log's
+ * first append.
  *
  * <p>Streams are identified by a hash. A collision can only fail a condition that would have held, and the client then
  * tries the append again.
@@ -31,7 +32,7 @@ final class StreamTable {
     private final TreeMap<String, ConsumerPosition> consumers = new TreeMap<>();
     private Place floor;
 
-    /** The sum of the hashes of all ends and consumers. */
+    /** The sum of the hashes of all entries in {@link #ends} and {@link #consumers}. */
     private long sum;
 
     /**
@@ -64,7 +65,7 @@ final class StreamTable {
         return hashOf(~hashOf(Bytes.ofUtf8(consumer.name())), consumer.position());
     }
 
-    /** Returns a hash of all that the table has (rule T11). */
+    /** Returns a hash of the table's whole contents (rule T11). */
     long hash() {
         return hashOf(sum, floor);
     }
@@ -86,15 +87,15 @@ final class StreamTable {
         return consumers.values();
     }
 
-    /** Returns where a consumer is; {@link Place#NOWHERE} if there is none of that name. */
+    /** Returns a consumer's position; {@link Place#NOWHERE} if no consumer has that name. */
     Place positionOf(String consumer) {
         ConsumerPosition known = consumers.get(consumer);
         return known == null ? Place.NOWHERE : known.position();
     }
 
     /**
-     * Moves the ends of the streams that delivered values are labeled with. The first value has the index
-     * {@code firstIndex}.
+     * Records each delivered value as the last value of the streams that it is labeled with. The first value in
+     * {@code body} has the index {@code firstIndex}.
      */
     void delivered(Bytes body, long instance, int firstIndex) {
         int index = firstIndex;
@@ -111,7 +112,10 @@ final class StreamTable {
         }
     }
 
-    /** Records that a stream ends at a place, which must be at or after the ends of all other streams. */
+    /**
+     * Records the position of a stream's last value. That position must be at or after the last positions of all other
+     * streams.
+     */
     void end(long stream, Place place) {
         Place before = ends.putLast(stream, place);
         sum += hashOf(stream, place) - (before == null ? 0 : hashOf(stream, before));
@@ -122,7 +126,7 @@ final class StreamTable {
         }
     }
 
-    /** Returns whether all conditions of an append hold, and all its moves can be made. */
+    /** Returns whether all conditions of an append hold, and all consumers that it moves can be moved. */
     boolean holds(AtomicAppend append) {
         for (AtomicAppend.Condition condition : append.conditions()) {
             Place end = ends.get(hashOf(Bytes.ofUtf8(condition.stream())));
@@ -140,7 +144,7 @@ final class StreamTable {
         return count <= StreamLimits.CONSUMERS_MAX;
     }
 
-    /** Puts a consumer at its position, or deletes it if that is nowhere. */
+    /** Stores a consumer's position, or deletes the consumer if the position is {@link Place#NOWHERE}. */
     void move(ConsumerPosition consumer) {
         boolean stays = !consumer.position().isNowhere();
         ConsumerPosition before = stays ? consumers.put(consumer.name(), consumer) : consumers.remove(consumer.name());

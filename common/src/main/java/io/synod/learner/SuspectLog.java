@@ -1,11 +1,11 @@
 package io.synod.learner;
 
 /**
- * The reason why the log that a learner delivered may be wrong. The learner's store remembers it, so that the learner
- * delivers nothing more after a restart.
+ * The reason why the log that a learner delivered may be wrong. The learner's store remembers this reason, so that the
+ * learner delivers nothing more after a restart.
  *
  * @param reason why the learner stopped; {@link LearnerStopped.Reason#isOfContent} must be true of it
- * @param detail the reason in one sentence, with the numbers
+ * @param detail the reason in one sentence, with details such as the instance
  */
 public record SuspectLog(LearnerStopped.Reason reason, String detail) {
 
@@ -15,7 +15,10 @@ public record SuspectLog(LearnerStopped.Reason reason, String detail) {
         }
     }
 
-    /** Returns the message for a later start, which gives the reason and the remedy. */
+    /**
+     * Returns the message that is shown when the learner is started on this store again. The message gives the reason
+     * and the remedy.
+     */
     public String text() {
         return "its log is in doubt since an earlier run; start it on an empty directory, so that it takes the log from"
                 + " another learner: " + detail;

@@ -3,15 +3,16 @@ package io.synod.learner;
 import java.util.List;
 
 /**
- * What became of {@link Learner#requestTrim}.
+ * The result of a call of {@link Learner#requestTrim}.
  *
  * @param request the number that the caller gave its request
- * @param instance the instance it asked to trim up to
+ * @param instance the instance up to which the caller asked to trim
  * @param kind the outcome
- * @param trimPoints how far each acceptor has trimmed, by acceptor id; {@link #NOT_ANSWERED_YET} for one that did not answer
+ * @param trimPoints how far each acceptor has trimmed, by acceptor id; {@link #NOT_ANSWERED_YET} for an acceptor that
+ *     did not answer
  * @param held how far each configured learner's log is durable, as far as the acceptors know, by learner id
- * @param blocking the ids of the learners that acceptors wait for and that hold less than {@code instance}, beginning
- *     with the one that holds least
+ * @param blocking the ids of the learners that block the trim, because they hold less than {@code instance} and are not
+ *     excluded. The learner that holds least comes first
  * @param excluded the ids of the learners that every answering acceptor has excluded
  * @param notExcluded the learners that the request asked to exclude, each with the acceptors that still wait for it
  */
@@ -24,10 +25,10 @@ public record TrimOutcome(
     public static final long NOT_ANSWERED_YET = -1;
 
     /**
-     * A learner that acceptors still wait for, though they were asked not to: it has not been silent for long enough.
+     * A learner that acceptors were asked to exclude, but still wait for because it has not been silent long enough.
      *
-     * @param learner its id
-     * @param acceptors the ids of the acceptors that said so
+     * @param learner the learner's id
+     * @param acceptors the ids of the acceptors that still wait for the learner
      */
     public record NotExcluded(int learner, List<Integer> acceptors) {
         public NotExcluded {
@@ -37,7 +38,9 @@ public record TrimOutcome(
 
     /** How a request to trim can end. */
     public enum Kind {
-        /** Every acceptor that answered, a phase-1 quorum at least, has trimmed that far. */
+        /**
+         * At least a phase-1 quorum of acceptors answered, and all of them have trimmed up to the requested instance.
+         */
         TRIMMED,
         /**
          * The trim quorum of learners does not hold the instance durably yet. If the learner that got the request had

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Asks acceptors to trim. It asks by itself after a number of instances or bytes, and when an acceptor is nearly full.
- * It also passes on external requests, each of which gets an outcome. It only asks: acceptors trim no more than what
- * the trim quorum of learners holds durably (rule S9).
+ * Asks acceptors to trim. It asks automatically after a number of instances or bytes, and when an acceptor is nearly
+ * full. It also passes on external requests, each of which gets an outcome. A request cannot cause a loss, because
+ * acceptors trim only instances that the trim quorum of learners holds durably (rule S9).
  */
 final class TrimRequester {
 
@@ -60,9 +60,9 @@ final class TrimRequester {
      */
     private long[][] durable;
 
-    /** The learners that are not to be waited for, until they report. */
+    /** The learners that acceptors are asked not to wait for. A learner leaves this set when it reports again. */
     private final TreeSet<Integer> excluded = new TreeSet<>();
-    /** The learners that each acceptor does not wait for, as its newest answer says. */
+    /** For each acceptor, the learners that it does not wait for, according to its newest answer. */
     private final List<List<Integer>> excludedAt = new ArrayList<>();
 
     private long bytes;
@@ -73,7 +73,10 @@ final class TrimRequester {
     /** When to ask for a trim that is due, unless another learner's request has caused a trim by then. */
     private long askNanos = Long.MAX_VALUE;
     private long nextSendNanos = Long.MAX_VALUE;
-    /** The last instance that former members decided, and when acceptors are asked to trim it. */
+    /**
+     * The last instance that former members decided, and the time at which to ask acceptors to trim up to that
+     * instance.
+     */
     private long takenOverAt;
     private long takeOverNanos = Long.MAX_VALUE;
     private long nextNearlyFullNanos = Long.MIN_VALUE;
@@ -103,8 +106,8 @@ final class TrimRequester {
 
     /**
      * Schedules a trim of the instances that former members decided, now that new members have taken over. This learner
-     * asks for that trim even if it asks for no others. Until the trim is done, no other change can be made, and the
-     * removed members must keep running (rules M9, M10).
+     * asks for that trim even if its settings allow no other trims. Until the trim is done, no further change of
+     * members can be made, and the removed members must keep running (rules M9, M10).
      */
     void onTakeOver(long before, long nowNanos) {
         takenOverAt = before;
@@ -141,8 +144,8 @@ final class TrimRequester {
     }
 
     /**
-     * Records an acceptor's trim point. If another learner asked for the trim, this learner starts counting towards its
-     * next request anew, as after a trim of its own.
+     * Records an acceptor's trim point. If another learner asked for the trim, this learner restarts its count of
+     * instances and bytes until the next request, as if it had asked itself.
      */
     void onTrimPoint(long trimPoint, long delivered) {
         if (trimPoint > Math.max(target, trimmed)) {
@@ -161,9 +164,9 @@ final class TrimRequester {
 
     /**
      * Asks for a trim because an acceptor is nearly full, however few instances were delivered since the last request.
-     * The request covers everything but the slack, or the slack too if the rest is already trimmed. Otherwise the
-     * acceptor would fill up and accept nothing, nothing more would be delivered, and no further trim would be
-     * requested.
+     * The request normally spares the newest instances, but includes them if all older instances are already trimmed.
+     * Otherwise the acceptor would fill up and accept nothing, nothing more would be delivered, and no further trim
+     * would be requested.
      */
     void onNearlyFull(long trimPoint, long delivered, long nowNanos) {
         if (!settings.trim().allowed() || nowNanos < nextNearlyFullNanos) {
@@ -179,8 +182,9 @@ final class TrimRequester {
     }
 
     /**
-     * Returns the newest marked instance that leaves enough slack after it, which is either the slack in instances or a
-     * quarter of the bytes between two trims.
+     * Returns the instance up to which to trim so that the newest instances are spared. The result is the newest
+     * {@link Mark} that is followed by at least {@code slackInstances} instances, or by at least a quarter of
+     * {@code everyBytes} bytes. It is 0 if there is no such mark.
      */
     private long beforeSlack(long instance) {
         long before = 0;
@@ -196,11 +200,11 @@ final class TrimRequester {
     }
 
     /**
-     * Takes an external request. Acceptors are not asked to trim an instance that this learner has not delivered. They
-     * would otherwise trim every instance as soon as learners hold it, for a long time to come, and cut off clients'
-     * learners.
+     * Starts a trim that a caller has requested. If this learner has not delivered the instance yet, acceptors are not
+     * asked to trim it. Otherwise they would trim each new instance as soon as learners hold it, perhaps for a long
+     * time, and the learners inside clients would miss instances.
      *
-     * @param gone the learners that acceptors are not to wait for. A learner that any acceptor excludes is named in all
+     * @param gone the learners that acceptors should not wait for. A learner that any acceptor excludes is named in all
      *     later requests too, until it reports
      */
     void request(long number, long instance, List<Integer> gone, long delivered, long nowNanos, Effects effects) {
@@ -228,8 +232,9 @@ final class TrimRequester {
     }
 
     /**
-     * Repeats the request to an acceptor that has restarted and so has forgotten it. The request is repeated until the
-     * acceptor excludes the same learners again, which it does only after they have been silent for long enough.
+     * Repeats the trim request to an acceptor that has restarted and so has forgotten the request. The request is
+     * repeated until the acceptor excludes the same learners again, which it does only after those learners have been
+     * silent for long enough.
      */
     void onRestart(int acceptor, long nowNanos) {
         asked[acceptor] = 0;

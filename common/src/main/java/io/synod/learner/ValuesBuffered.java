@@ -3,8 +3,8 @@ package io.synod.learner;
 import io.synod.protocol.SessionId;
 
 /**
- * Inside a client: some values were decided before values with lower numbers, and are buffered until those are decided
- * too. This event is output once for each value.
+ * Some values of a session were decided before values with lower numbers, and are buffered until the lower numbers are
+ * decided too. Only the learner inside a client outputs this event, and no value is named in two such events.
  *
  * @param session the session
  * @param firstNumber the number of the first value

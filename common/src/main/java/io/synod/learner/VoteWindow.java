@@ -16,13 +16,13 @@ final class VoteWindow {
     /** The result of offering a vote to the window. */
     enum Offer {
         TAKEN,
-        /** Its instance was delivered before. */
+        /** The vote's instance is already delivered. */
         LATE,
-        /** Its instance lies beyond the window; it can be asked for later. */
+        /** The vote's instance lies beyond the window. The vote can be requested again later. */
         BEYOND,
-        /** The vote was taken, the batch was not: there is no room for more bytes. */
+        /** The vote was counted, but the batch was dropped because the window has no room for more bytes. */
         NO_ROOM,
-        /** The bytes are not those that the checksum names. */
+        /** The batch does not match its checksum. */
         DAMAGED,
         /** The vote shows two different batches where only one is possible; {@link #breach} has the details. */
         TWO_VALUES
@@ -81,7 +81,7 @@ final class VoteWindow {
         this.mask = settings.windowInstances() - 1;
     }
 
-    /** Begins at an instance; what was offered before is forgotten. */
+    /** Restarts the window at an instance, and forgets all votes and batches. */
     void start(long first) {
         next = first;
         decidedMax = first - 1;
@@ -95,12 +95,15 @@ final class VoteWindow {
         return next;
     }
 
-    /** The last instance that fits the window, and that these acceptors decide. */
+    /** The last instance for which votes are taken. Both the window's size and {@link #endAfter} limit it. */
     long last() {
         return Math.min(next + mask, end);
     }
 
-    /** Sets the last instance that these acceptors decide. Votes for later instances are not taken (rule M7). */
+    /**
+     * Sets the last instance that the membership of this window decides. Votes for later instances are not taken
+     * (rule M7).
+     */
     void endAfter(long instance) {
         end = instance;
     }
@@ -110,21 +113,22 @@ final class VoteWindow {
         return decidedMax;
     }
 
-    /** How many bytes of batches wait. */
+    /** How many bytes of undelivered batches the window holds. */
     long bytes() {
         return bytes;
     }
 
-    /** A sentence that says which instance has two different batches; empty if none was found. */
+    /** A sentence that says which instance has two different batches; empty if no such instance was found. */
     String breach() {
         return breach;
     }
 
     /**
-     * Takes a vote, and the batch if there is one.
+     * Counts a vote, and keeps the batch if the vote came with a batch.
      *
      * @param acceptor the id of the acceptor, below the number of acceptors
-     * @param envelopes whether {@code batch} is only the envelopes of the batch that the checksum names
+     * @param envelopes whether {@code batch} lacks the bytes of its values; {@code checksum} is still the checksum of
+     *     the whole batch
      */
     Offer offer(int acceptor, Ballot ballot, long instance, long checksum, @Nullable Bytes batch, boolean envelopes) {
         if (instance < next) {
@@ -211,7 +215,8 @@ final class VoteWindow {
             return true;
         }
         int replaced = slot.batch == null ? 0 : slot.batch.length();
-        // The next instance is kept even above the byte limit, because otherwise delivery would stall for good.
+        // The batch of the next instance is kept even above the byte limit, because otherwise delivery would stall for
+        // good.
         if (slot.instance != next && bytes - replaced + batch.length() > bytesMax) {
             return false;
         }
@@ -223,7 +228,7 @@ final class VoteWindow {
         return true;
     }
 
-    /** Forgets the envelopes that wait: whole batches are needed from now on. */
+    /** Drops the batches that lack the bytes of their values (envelopes). Whole batches are needed from now on. */
     void dropEnvelopes() {
         for (Slot slot : ring) {
             if (slot != null && slot.batch != null && slot.envelopes) {
@@ -239,7 +244,7 @@ final class VoteWindow {
         return batchMax;
     }
 
-    /** Returns whether a batch of the instance is here, of any ballot. */
+    /** Returns whether the window holds a batch for the instance, of any ballot. */
     boolean hasBatch(long instance) {
         Slot slot = find(instance);
         return slot != null && slot.batch != null;
@@ -251,13 +256,13 @@ final class VoteWindow {
         return slot == null || slot.decided == null ? 0 : slot.decidedChecksum >>> Integer.SIZE;
     }
 
-    /** Returns whether a quorum shows that the instance is decided. */
+    /** Returns whether a phase-2 quorum has voted for the instance at one ballot. */
     boolean isDecided(long instance) {
         Slot slot = find(instance);
         return slot != null && slot.decided != null;
     }
 
-    /** Returns whether the instance is decided and its batch is here. */
+    /** Returns whether the instance is decided and the window holds the decided batch. */
     boolean isReady(long instance) {
         Slot slot = find(instance);
         return slot != null
@@ -266,7 +271,7 @@ final class VoteWindow {
                 && rules.isDecidedBatch(slot.batchBallot, slot.decided);
     }
 
-    /** Returns the acceptors that voted in the instance, as bits. */
+    /** Returns the acceptors that voted in the instance, as a mask with one bit for each acceptor id. */
     int voters(long instance) {
         Slot slot = find(instance);
         int voters = 0;
@@ -322,7 +327,7 @@ final class VoteWindow {
      * Skips the next instance, because the learner got its batch from a peer.
      *
      * @param checksum the checksum of the peer's batch
-     * @return false if a quorum shows that another batch was decided; the instance is then not skipped
+     * @return false if a quorum has voted for another batch; the instance is then not skipped
      */
     boolean passNext(long checksum) {
         Slot slot = find(next);
@@ -343,7 +348,7 @@ final class VoteWindow {
         return takenChecksum;
     }
 
-    /** Whether what was taken last is only the envelopes of its batch. */
+    /** Whether the batch taken last consists only of envelopes, which lack the bytes of the values. */
     boolean tookEnvelopes() {
         return tookEnvelopes;
     }
@@ -361,7 +366,7 @@ final class VoteWindow {
             slot.clear(instance);
             ring[at] = slot;
         } else if (slot.instance != instance) {
-            // The slot can only hold an instance that was delivered, because the window is never wider than the ring.
+            // The slot's former instance is already delivered, because the window is never wider than the ring.
             slot.clear(instance);
         }
         return slot;

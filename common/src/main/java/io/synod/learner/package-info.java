@@ -1,6 +1,6 @@
 /**
- * The learner as a pure role: which instances are decided, in which order values are delivered, and which of them were
- * delivered before. A configured learner and the learner inside a client are the same class.
+ * The learner role, which does no I/O. It finds out which instances are decided, delivers their values in order, and
+ * drops duplicates. A configured learner and the learner inside a client are the same class.
  */
 @NullMarked
 package io.synod.learner;
