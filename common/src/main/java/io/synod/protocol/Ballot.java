@@ -5,12 +5,12 @@ package io.synod.protocol;
  * a restarted proposer cannot reuse a ballot from before its restart for another value (rule S1).
  *
  * @param round the round, from 1; 0 only in {@link #NONE}
- * @param proposerId the id of the proposer that drew the ballot
- * @param incarnation the incarnation of that proposer
+ * @param proposerId the id of the proposer that chose the ballot
+ * @param incarnation the random number that the proposer's process drew at its start
  */
 public record Ballot(long round, int proposerId, long incarnation) implements Comparable<Ballot> {
 
-    /** Below every ballot that a proposer can draw. */
+    /** The placeholder for no ballot. It is below every ballot that a proposer can choose. */
     public static final Ballot NONE = new Ballot(0, 0, 0);
 
     @Override

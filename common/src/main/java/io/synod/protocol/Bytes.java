@@ -27,12 +27,12 @@ public final class Bytes {
         this.length = length;
     }
 
-    /** Takes over {@code array}: the caller must not write to it afterwards. */
+    /** Wraps {@code array} without copying it. The caller must not write to the array afterwards. */
     public static Bytes wrap(byte[] array) {
         return array.length == 0 ? EMPTY : new Bytes(array, 0, array.length);
     }
 
-    /** Takes over a part of {@code array}: the caller must not write to it afterwards. */
+    /** Wraps a part of {@code array} without copying it. The caller must not write to the array afterwards. */
     public static Bytes wrap(byte[] array, int offset, int length) {
         Objects.checkFromIndexSize(offset, length, array.length);
         return length == 0 ? EMPTY : new Bytes(array, offset, length);
@@ -71,7 +71,10 @@ public final class Bytes {
         return sliceLength == 0 ? EMPTY : new Bytes(array, offset + from, sliceLength);
     }
 
-    /** Returns whether both objects are views of the same array, so that keeping one keeps the other's bytes in memory. */
+    /**
+     * Returns whether both objects are views of the same array, in which case keeping either object keeps the bytes of
+     * both in memory.
+     */
     @SuppressWarnings("ReferenceEquality") // the arrays are compared by identity on purpose
     public boolean sharesArrayWith(Bytes other) {
         return array == other.array;

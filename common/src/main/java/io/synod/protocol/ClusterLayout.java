@@ -11,7 +11,7 @@ import java.util.function.IntFunction;
  * @param acceptorIds the ids of the acceptors
  * @param proposerIds the ids of the proposers
  * @param learnerIds the ids of the configured learners
- * @param replicas whether acceptor, proposer and learner i live together in replica i
+ * @param replicas whether the acceptor, the proposer and the learner with the same id run in one process
  */
 public record ClusterLayout(Ids acceptorIds, Ids proposerIds, Ids learnerIds, boolean replicas) {
 
@@ -100,7 +100,7 @@ public record ClusterLayout(Ids acceptorIds, Ids proposerIds, Ids learnerIds, bo
         return Math.min(learnerIds.count(), learnerIds.count() / 2 + 1);
     }
 
-    /** Returns one more than the highest id of a configured node of a type; 0 for clients, which are not configured. */
+    /** Returns the highest configured id of a node type plus one. Returns 0 for clients, which are not configured. */
     public int count(NodeType type) {
         return switch (type) {
             case ACCEPTOR -> replicas ? 0 : acceptors();

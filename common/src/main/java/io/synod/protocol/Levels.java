@@ -13,7 +13,10 @@ public record Levels(int lowest, int highest) {
     /** The oldest level that this build speaks. */
     public static final int OLDEST = 2;
 
-    /** The level from which values travel over links, and clients can ask for envelopes. */
+    /**
+     * The first level that has links, which retransmit the lost fragments of a message. From this level on, clients can
+     * also ask for envelopes, which are batches without the bytes of their values.
+     */
     public static final int LINKS = 3;
 
     /** The levels that this build speaks. */

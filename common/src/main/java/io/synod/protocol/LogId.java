@@ -16,7 +16,7 @@ public record LogId(long value) {
     private static final String UNKNOWN_TEXT = "unknown";
 
     /**
-     * Reads what {@link #toString} writes.
+     * Parses a log id in the format of {@link #toString}.
      *
      * @throws IllegalArgumentException if the text is not a log id
      */

@@ -4,8 +4,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Identifies the sender or the receiver of a datagram. A configured node is identified by its type and id, and its incarnation is 0 in
- * this record. Clients are not configured and there may be many of them, so a client is identified by its incarnation.
+ * Identifies the sender or the receiver of a datagram. A configured node is identified by its type and id, and the
+ * field {@code incarnation} is 0. Clients are not configured, so a client is identified by its incarnation, the random
+ * number that its process drew at its start.
  *
  * @param type the type of the node
  * @param id its configured id, from 0; 0 for a client

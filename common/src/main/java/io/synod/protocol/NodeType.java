@@ -13,9 +13,9 @@ public enum NodeType {
     CLIENT(4, 7_900),
     REPLICA(5, 7_500);
 
-    /** How many ids a type may have. Each type has the same number of default ports, one for each id. */
+    /** How many ids a node type may have. Each type has the same number of default ports, one for each id. */
     public static final int IDS_MAX = 100;
-    /** How far the default HTTP port of a process lies above its UDP port. */
+    /** The default HTTP port of a process is its default UDP port plus this number. */
     public static final int HTTP_ABOVE_UDP = 1_000;
 
     private static final NodeType[] BY_CODE = {null, ACCEPTOR, PROPOSER, LEARNER, CLIENT, REPLICA};
@@ -39,7 +39,7 @@ public enum NodeType {
         return code >= 1 && code < BY_CODE.length;
     }
 
-    /** Returns the type of a code for which {@link #isCode} holds. */
+    /** Returns the type that a wire code stands for. The code must have passed {@link #isCode}. */
     public static NodeType ofCode(int code) {
         return BY_CODE[code];
     }

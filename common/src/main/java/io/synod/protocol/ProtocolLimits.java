@@ -1,6 +1,6 @@
 package io.synod.protocol;
 
-/** Bounds that belong to the protocol itself: a decoder refuses what exceeds them. */
+/** The limits of the protocol itself. A decoder rejects input that exceeds them. */
 public final class ProtocolLimits {
 
     /** The largest payload of a UDP datagram over IPv4, in bytes. */
@@ -24,9 +24,9 @@ public final class ProtocolLimits {
     public static final int MESSAGE_BYTES_MAX = VALUE_BYTES_MAX + 4_096;
 
     /**
-     * The most bytes of entries that a submit or a batch may hold. The limit leaves room for the fields of any message that carries
-     * the entries further (a forward, an accept, an accepted, or a promise page that names all acceptors), so that no such message
-     * exceeds the largest message size.
+     * The most bytes of entries that a submit or a batch may hold. The entries are passed on in other messages: a
+     * forward, an accept, an accepted, or a promise page. The limit leaves room for the other fields of those messages,
+     * so that none of them exceeds {@link #MESSAGE_BYTES_MAX}.
      */
     public static final int BATCH_BYTES_MAX = MESSAGE_BYTES_MAX - 2_048;
 
@@ -39,16 +39,16 @@ public final class ProtocolLimits {
     /** The maximum length of an idempotency key, in bytes. A key has at least one byte. */
     public static final int KEY_BYTES_MAX = 64;
 
-    /** Learners keep the rolling hash at multiples of this many instances. */
+    /** Learners record the rolling hash of the delivered log at each instance that is a multiple of this number. */
     public static final int HASH_INTERVAL_INSTANCES = 1_024;
 
-    /** How many rolling hashes a report carries at most. */
+    /** The most rolling hashes that one report of a learner may carry. */
     public static final int HASHES_MAX = 64;
 
     /** The highest instance that is accepted in input, so that adding a window to an instance cannot overflow. */
     public static final long INSTANCE_MAX = Long.MAX_VALUE >> 1;
 
-    /** The highest ballot round that is accepted in input, so that a proposer can always draw a higher round. */
+    /** The highest ballot round that is accepted in input, so that a proposer can always choose a higher round. */
     public static final long ROUND_MAX = Long.MAX_VALUE >> 1;
 
     private ProtocolLimits() {}

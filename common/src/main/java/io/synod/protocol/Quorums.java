@@ -33,7 +33,7 @@ public record Quorums(int acceptors, int phase1, int phase2) {
         }
     }
 
-    /** Majorities in both phases. */
+    /** Returns the quorum sizes that require a majority in both phases. */
     public static Quorums majority(int acceptors) {
         int majority = acceptors / 2 + 1;
         return new Quorums(acceptors, majority, majority);

@@ -1,12 +1,12 @@
 package io.synod.protocol;
 
 /**
- * The limits of the session table and of the table of idempotency keys. They are recorded in the genesis entry, so that every learner
- * applies the same limits.
+ * The limits of the session table and of the table of idempotency keys. They are recorded in the log's first entry, the
+ * genesis entry, so that every learner applies the same limits.
  *
  * @param sessionsMax how many sessions the table holds; when it is full, the session that has been idle for longest is dropped
  * @param windowMax the most values a session may have outstanding
- * @param expiryInstances after how many instances without use a session expires and a key is forgotten
+ * @param expiryInstances how many instances a session or a key may stay unused before it expires
  * @param keysMax how many idempotency keys are remembered; at the limit, the key that has been unused for longest is forgotten
  */
 public record SessionLimits(int sessionsMax, int windowMax, long expiryInstances, int keysMax) {
@@ -21,28 +21,30 @@ public record SessionLimits(int sessionsMax, int windowMax, long expiryInstances
     public static final int KEYS_MAX = 1 << 21;
 
     /**
-     * The smallest limits that a cluster may be formed with. The learner inside a client has not seen the genesis entry, so it assumes
-     * these limits. Any value that it then considers delivered is also delivered by a learner that knows the real limits.
+     * The smallest limits that a cluster may be formed with. The learner inside a client has not seen the log's first
+     * entry, which holds the real limits, so it assumes these limits instead. Any value that this learner considers
+     * delivered is then also delivered by the learners that know the real limits.
      */
     public static final SessionLimits FLOOR = new SessionLimits(SESSIONS_FLOOR, 16_384, 100_000, KEYS_FLOOR);
 
     /**
-     * The most bytes of one session's values that a learner buffers while it waits for the session's earlier values to be decided.
-     * Each value counts with its length field. The limit is part of the log's format, because every learner must drop the same values
-     * when they do not fit. It is more than a client has in flight.
+     * The most bytes of one session's values that a learner buffers while it waits for the session's earlier values to
+     * be decided. Each value counts with its length field. The limit is part of the log's format, because every learner
+     * must drop the same values when the buffer is full. A client never has this many bytes in flight.
      */
     public static final int BUFFERED_BYTES_MAX = 32 << 20;
 
     /**
-     * The most bytes that a learner buffers for all sessions together, where each buffered piece of a block counts with
-     * {@link #BUFFERED_OVERHEAD_BYTES} more. Above this limit, the session that has waited longest is ended. The limit is more than
-     * all clients submit in the time until a lost message is sent again.
+     * The most bytes of out-of-order values that a learner buffers for all sessions together. Each buffered piece of a
+     * block of values counts with an extra {@link #BUFFERED_OVERHEAD_BYTES}. Above this limit, the learner ends the
+     * session that has waited longest. The limit is larger than the amount that all clients submit while a lost message
+     * waits to be sent again.
      */
     public static final int BUFFERED_TOTAL_BYTES_MAX = 64 << 20;
 
     /**
-     * The bytes that are counted for each buffered piece of a block in addition to its values. It is roughly the piece's overhead in
-     * memory.
+     * The extra bytes that each buffered piece of a block of values counts against {@link #BUFFERED_TOTAL_BYTES_MAX}.
+     * The number is roughly the piece's overhead in memory.
      */
     public static final int BUFFERED_OVERHEAD_BYTES = 128;
 

@@ -1,12 +1,13 @@
 package io.synod.protocol;
 
 /**
- * Identifies one life of a store. The id is drawn when the store is created, which for a store in memory is at process start. A store
- * that has lost its contents gets another id, and that is how its peers notice the loss (rule S10).
+ * Identifies a store from its creation until it loses its contents. The id is drawn when the store is created. A store
+ * in memory is created at each start of its process. A store that has lost its contents gets another id, and that is
+ * how its peers notice the loss (rule S10).
  *
- * @param generation counts the lives of an acceptor's store, from 1. For a learner it counts the ids under which the learner reports
- *     during one life, since its store may turn out to have lost something. It is 0 only in {@link #UNKNOWN}
- * @param random drawn at random, so that two lives of one generation differ
+ * @param generation counts the stores that an acceptor has had, from 1. A running learner raises its generation when it
+ *     finds that its store has lost part of the log. The generation is 0 only in {@link #UNKNOWN}
+ * @param random a random number, so that two stores of the same generation have different ids
  */
 public record StorageId(long generation, long random) {
 

@@ -1,4 +1,7 @@
-/** The vocabulary of the protocol: ballots, ids, quorums, limits, and the layout of a batch. JDK only. */
+/**
+ * The vocabulary of the protocol: ballots, ids, quorums, limits, and the layout of a batch. This package depends only
+ * on the JDK.
+ */
 @NullMarked
 package io.synod.protocol;
 

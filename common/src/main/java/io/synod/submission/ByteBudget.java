@@ -5,7 +5,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Bounds the bytes that several threads hold together. Taking costs one atomic operation while the budget is not used up. Thread-safe. */
+/**
+ * Bounds the bytes that several threads hold together. While the budget is not used up, taking bytes from it costs one
+ * atomic operation. Thread-safe.
+ */
 public final class ByteBudget {
 
     private final long bytesMax;
@@ -19,7 +22,10 @@ public final class ByteBudget {
         this.bytesMax = bytesMax;
     }
 
-    /** Takes the bytes if they fit, and returns whether they did. Any number fits while nothing is taken. */
+    /**
+     * Takes the bytes if they fit into the budget, and returns whether they were taken. While no bytes are taken, a
+     * request of any size succeeds.
+     */
     public boolean tryTake(long bytes) {
         while (true) {
             long before = taken.get();
@@ -33,8 +39,8 @@ public final class ByteBudget {
     }
 
     /**
-     * Waits until some of the budget is free, and then takes the bytes even if they overdraw it. So small requests
-     * cannot starve a large one.
+     * Waits until some of the budget is free, and then takes the bytes even if that exceeds the budget. So small
+     * requests cannot starve a large one.
      */
     public void take(long bytes) throws InterruptedException {
         if (taken.getAndAdd(bytes) < bytesMax || closed) {
@@ -54,7 +60,7 @@ public final class ByteBudget {
         }
     }
 
-    /** Gives bytes back. It never waits for long. */
+    /** Gives bytes back to the budget. The call may wait briefly for a lock, but for nothing else. */
     public void give(long bytes) {
         if (taken.addAndGet(-bytes) < bytesMax && waiting.get() > 0) {
             wakeAll();
@@ -71,7 +77,7 @@ public final class ByteBudget {
         return taken.get() >= bytesMax;
     }
 
-    /** Lets every thread that waits in {@link #take} go on, now and later. */
+    /** Wakes all threads that wait in {@link #take}. Later calls of {@link #take} do not wait. */
     public void close() {
         closed = true;
         wakeAll();

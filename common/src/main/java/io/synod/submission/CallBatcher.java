@@ -9,11 +9,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the calls of waiting threads in turns. One turn carries all commands that wait at that time, and another carries one question for all
- * queries. A thread that gets its outcome often calls again at once, so such threads fall into step, and their commands share an instance.
- * Without turns each command would go out by itself, and queries would always wait for the commands of other threads.
+ * Groups the calls of many threads into batches, called turns, that are sent one after the other. A turn carries either
+ * all waiting commands, or one question whose answer serves all waiting queries. Threads often call again as soon as
+ * they get their outcomes, so their next commands join the same turn and share an instance. Without turns, each command
+ * would be sent by itself, and queries would always wait for the commands of other threads.
  *
- * <p>A call that comes during a turn waits for a later turn, so every answer is to a question that began after the call. Thread-safe.
+ * <p>A call that arrives during a turn waits for a later turn. So a query is always served by a question that was asked
+ * after the query began. Thread-safe.
  */
 public final class CallBatcher<V> {
 
@@ -24,12 +26,12 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * After this time the next turn begins even if the present one is not over. Commands may be waiting for a leader,
-     * and queries, which need no leader, must not wait with them.
+     * The longest time for which one batch of calls (a turn) delays the next. Commands may be waiting for a leader.
+     * Queries need no leader, so they must not be held up by those commands.
      */
     private static final long TURN_MILLIS_MAX = 10;
 
-    /** One turn, which completes when the next turn may begin. */
+    /** One batch of calls. The future completes when the next batch (turn) may begin. */
     private static final class Turn extends CompletableFuture<Void> {
         /** How many calls of this turn have no outcome yet; 0 in a turn that only gathers arriving calls. */
         private final AtomicInteger calls;
@@ -64,16 +66,17 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * Creates a batcher for commands only, which has no question to ask.
+     * Creates a batcher that batches only commands, and no queries.
      *
-     * @param turnMillisMax after how many milliseconds the next turn begins even if the present one is not over
+     * @param turnMillisMax the longest time, in milliseconds, for which an unfinished turn delays the next turn
      */
     public static CallBatcher<Void> ofCommands(Runnable flush, long turnMillisMax) {
         return new CallBatcher<>(() -> CompletableFuture.completedFuture(null), flush, turnMillisMax);
     }
 
     /**
-     * Asks the question in a later turn. The result is completed on the thread that completes the question's answer.
+     * Returns the answer to the shared question, which is asked in a turn that begins after this call. The returned
+     * future is completed on the thread that delivers the answer.
      */
     public CompletableFuture<V> ask() {
         CompletableFuture<V> own;
@@ -109,8 +112,8 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * Returns the turn that is gathering calls, or null while a turn with calls is in progress. The first caller that
-     * gets to run again ends the gathering.
+     * Returns the empty turn during which calls are collected, and creates it if there is no turn. Returns null while a
+     * turn with calls is in progress. The first caller that resumes after yielding ends the empty turn.
      */
     private @Nullable Turn gather() {
         if (current == null) {
@@ -120,9 +123,10 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * Ends a gathering turn. It yields first, so that other threads that the last outcomes woke can add their calls.
+     * Stops collecting calls and sends them. The thread yields first, so that the threads that were woken by the
+     * previous turn's outcomes can add their calls.
      */
-    @SuppressWarnings("ThreadPriorityCheck") // it only affects how many calls share a turn
+    @SuppressWarnings("ThreadPriorityCheck") // the yield only affects how many calls share a turn
     private void begin(@Nullable Turn gathering) {
         if (gathering != null) {
             Thread.yield();
@@ -186,7 +190,8 @@ public final class CallBatcher<V> {
             return;
         }
         if (isAnyWaiting()) {
-            // A new thread runs after the threads that the outcomes woke, so their calls join the next turn.
+            // The outcomes have just woken the callers. A new thread is scheduled after those callers, so their next
+            // calls join the next turn.
             Thread.startVirtualThread(() -> turn.complete(null));
         } else {
             turn.complete(null);

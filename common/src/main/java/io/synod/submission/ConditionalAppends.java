@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Submits appends, and finds out why one was refused. Learners judge conditions by a bounded table, so a condition with
- * an old position may fail although its stream is unchanged. Such an append is submitted again with a newer position
- * (rule T6). Thread-safe.
+ * Submits atomic appends, and finds out the reason when an append is refused. Learners check conditions against a table
+ * that holds only the most recently written streams, so a condition with an old position may fail although its stream
+ * is unchanged. Such an append is submitted again with a newer position (rule T6). Thread-safe.
  */
 public final class ConditionalAppends {
 
@@ -32,12 +32,18 @@ public final class ConditionalAppends {
      */
     private static final byte NO_KEY = 2;
 
-    /** How long after a decided append the client's log id is trusted. No log can be restored in so short a time. */
+    /**
+     * How long the client's log id is trusted after an append was decided. A restore from a backup gives the log a new
+     * id, but cannot finish in so short a time.
+     */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final int EXPLAINING_BYTES_MAX = 64 << 20;
 
-    /** The memory that a thread and a call to a learner take while they explain a refusal. */
+    /**
+     * The memory that is counted for each refused append while a thread asks a learner for the reason, in addition to
+     * the append's values.
+     */
     private static final int EXPLAINING_OVERHEAD_BYTES = 16 << 10;
 
     /** Submits a value with a key, and reports its outcome once. */
@@ -53,8 +59,8 @@ public final class ConditionalAppends {
     private final AtomicLong numbers = new AtomicLong();
 
     /**
-     * The log that is known to support streams. It is null until learners have confirmed the support, and the unknown
-     * log id if the submitter knew no log at that time.
+     * The log that is known to support streams. The field is null until learners have confirmed the support. It holds
+     * {@link LogId#UNKNOWN} if the submitter knew no log when they confirmed it.
      */
     private volatile @Nullable LogId supported;
 
@@ -74,9 +80,9 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Checks that the cluster supports streams (rule T12). Until that is known, each call asks all learners and waits
-     * for them. They are asked again when the log changes, because the new log may have been restored from before the
-     * upgrade.
+     * Checks that the cluster supports streams (rule T12). Until support is confirmed, each call asks all learners and
+     * waits for their answers. The learners are asked again when the log changes, because the new log may have been
+     * restored from before the upgrade.
      *
      * @throws StreamCalls.ImpossibleException if the cluster does not support streams, or no learner answers
      */
@@ -114,11 +120,12 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Submits an append. The call may wait for room. It may also wait for learners: at the first call, if the positions
-     * belong to a former log, or if no append was decided in the last two seconds.
+     * Submits an append. The call may block until the submitter has room. The first call also waits for answers from
+     * learners. So does a call that names a former log, and a call that names a log when no append was decided in the
+     * last two seconds.
      *
-     * @param key the idempotency key; null if and only if the append says that it has none
-     * @param log the log that the append's positions belong to; unknown for the present log
+     * @param key the idempotency key; null if and only if {@link AtomicAppend#hasKey} is false
+     * @param log the log that the append's positions belong to; {@link LogId#UNKNOWN} stands for the present log
      * @param outcome receives the outcome once, on any thread; it must not block
      */
     public void submit(AtomicAppend append, @Nullable Bytes key, LogId log, Consumer<AppendOutcome> outcome)
@@ -136,8 +143,8 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Returns whether a log is known to be the present one. An idle client may not have heard that the log was
-     * restored, so its log id is trusted only shortly after an append was decided.
+     * Returns whether {@code log} is known to be the cluster's present log. An idle client may not have heard that a
+     * restored log has replaced its log, so the client's log id is trusted only shortly after an append was decided.
      */
     private boolean isPresent(LogId log) {
         return log.equals(presentLog.get()) && System.nanoTime() - decidedNanos < FRESH_NANOS;
@@ -165,8 +172,8 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Starts a thread that finds out why an append was refused. The submitter has already released the append's room,
-     * so the appends that wait for an explanation need a memory bound of their own.
+     * Starts a thread that finds out why an append was refused. The append no longer counts against the submitter's
+     * memory limit, so the appends that wait for such a thread need a memory bound of their own.
      */
     private void explainSoon(AtomicAppend append, @Nullable Bytes key, LogId log, long endNanos,
             Consumer<AppendOutcome> outcome) {
@@ -196,8 +203,8 @@ public final class ConditionalAppends {
             } else if (key == null) {
                 outcome.accept(conflicting);
             } else {
-                // The conflict may come from another copy of this append, with the same key, that succeeded after this
-                // one was refused. Submitting once more reveals that (rules T4, T7).
+                // Another copy of this append, with the same key, may have succeeded after this copy was refused, and
+                // so have caused the conflict. Submitting the append once more detects that case (rules T4, T7).
                 submitter.submit(append.toBytes(), key, result -> outcome
                         .accept(isConflict(result) ? conflicting
                                 : new AppendOutcome.Submitted(result)));
@@ -261,7 +268,7 @@ public final class ConditionalAppends {
      * Asks the learners in turn to check an append's conditions and moves. If one learner no longer retains a position,
      * the other learners are asked too.
      *
-     * @param log the log that the positions belong to; unknown for the present log
+     * @param log the log that the positions belong to; {@link LogId#UNKNOWN} stands for the present log
      */
     public AppendFindings check(LogId log, AtomicAppend append)
             throws StreamCalls.ImpossibleException, InterruptedException {

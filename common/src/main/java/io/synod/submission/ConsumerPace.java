@@ -4,15 +4,22 @@ import io.synod.protocol.stream.StreamLimits;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Says when a consumer that has found nothing for itself should store how far it has searched. It must do so now and then, or retention
- * would pass it, and it would seem behind. Each move is an instance itself, though, so idle consumers must not keep each other moving.
- * One thread uses it.
+ * Decides when an idle consumer, which finds no values of its streams, should store the position up to which it has
+ * searched the log. The consumer must store its position now and then, or else retention would drop that position, and
+ * the consumer would seem to lag. But storing a position (a move) takes an instance itself, so idle consumers must not
+ * keep causing each other to move. Not thread-safe.
  */
 public final class ConsumerPace {
 
-    /** A consumer that is no further behind than this many instances moves only after {@link #QUIET_NANOS}. */
+    /**
+     * An idle consumer whose stored position lags by at most this many instances stores a new position only after
+     * {@link #QUIET_NANOS}.
+     */
     private static final long FEW_INSTANCES = 64;
-    /** The moves of all other consumers cannot explain so many instances. */
+    /**
+     * An idle consumer whose stored position lags by more than this many instances stores a new position after the
+     * shortest wait. Other consumers cannot cause so many instances just by storing their positions.
+     */
     private static final long MANY_INSTANCES = 2L * StreamLimits.CONSUMERS_MAX;
     private static final long QUIET_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final long WAIT_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
@@ -26,7 +33,10 @@ public final class ConsumerPace {
         this.movedNanos = nowNanos;
     }
 
-    /** Returns whether a consumer should move past so many instances in which it has found nothing. */
+    /**
+     * Returns whether a consumer should store its position now, after it has searched the given number of instances
+     * without finding a value.
+     */
     public boolean isIdleMoveDue(long instances, long nowNanos) {
         long neededNanos =
                 instances > MANY_INSTANCES ? WAIT_NANOS_MIN : instances > FEW_INSTANCES ? waitNanos : QUIET_NANOS;
@@ -34,9 +44,10 @@ public final class ConsumerPace {
     }
 
     /**
-     * Notes a move. The wait doubles with each idle move in a row, up to a minute.
+     * Records that the consumer has stored its position. Each time that it does so while idle, the wait until the next
+     * time doubles, up to a minute.
      *
-     * @param isIdle whether the consumer has found nothing since its last move
+     * @param isIdle whether the consumer has found no value since it last stored its position
      */
     public void moved(boolean isIdle, long nowNanos) {
         movedNanos = nowNanos;

@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The values with an idempotency key that were submitted and have no outcome yet. A request with the key of one of them
- * waits for its outcome, or is refused if it has another value. Only the loop's thread may use it.
+ * The values with an idempotency key that were submitted and have no outcome yet. A later request with the same key and
+ * the same value gets the outcome of the first request. A later request with the same key and a different value is
+ * refused. Only the event loop's thread may use this class.
  */
 final class KeysUnderWay {
 
@@ -49,8 +50,8 @@ final class KeysUnderWay {
     }
 
     /**
-     * Gives a value's outcome to all requests that wait for it. Returns false if the serial does not belong to a value
-     * with a key.
+     * Gives a value's outcome to all requests that wait for it. Returns false if {@code serial}, the client's running
+     * number for the value, belongs to no outstanding value with a key.
      */
     boolean complete(long serial, ValueOutcome outcome) {
         Value value = bySerial.remove(serial);

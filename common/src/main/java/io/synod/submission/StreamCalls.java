@@ -11,7 +11,7 @@ import java.io.IOException;
  */
 public interface StreamCalls {
 
-    /** The learner refuses for a reason that holds at every learner. */
+    /** Thrown when a call fails for a reason that asking another learner would not remove. */
     final class ImpossibleException extends Exception {
 
         private static final long serialVersionUID = 1L;
@@ -28,13 +28,16 @@ public interface StreamCalls {
         }
     }
 
-    /** Returns the protocol level at which the learner reads the log; 0 if its version has no streams. */
+    /**
+     * Returns the protocol level at which the learner reads the log; 0 if the learner's version does not support
+     * streams.
+     */
     int streamLevel() throws IOException, InterruptedException;
 
     /**
-     * Has the learner check an append's conditions and moves against the log.
+     * Asks the learner to check an append's conditions and moves against the log.
      *
-     * @param log the log that the append's positions belong to; unknown for the present log
+     * @param log the log that the append's positions belong to; {@link LogId#UNKNOWN} stands for the present log
      */
     AppendFindings check(LogId log, AtomicAppend append) throws IOException, InterruptedException, ImpossibleException;
 }

@@ -4,7 +4,7 @@ import io.synod.client.RefusalReason;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 
-/** What became of one value. */
+/** The outcome of one submitted value. */
 public sealed interface ValueOutcome {
 
     /**
@@ -12,7 +12,8 @@ public sealed interface ValueOutcome {
      *
      * @param log the log
      * @param instance the instance
-     * @param index its index among the deliveries of the instance, below 0 if no learner could tell it in time
+     * @param index the value's index among the values delivered in the instance; negative if no learner reported the
+     *     index in time
      */
     record Decided(LogId log, long instance, int index) implements ValueOutcome {}
 
@@ -35,8 +36,8 @@ public sealed interface ValueOutcome {
     record NodeFailed(String why) implements ValueOutcome {}
 
     /**
-     * Returns the outcome of the value that comes {@code values} places later, in a range of values that share this
-     * outcome.
+     * Returns the outcome of a later value in a range of consecutive values, given that this is the outcome of the
+     * first value. The index or number in the outcome is raised by {@code values}.
      */
     default ValueOutcome further(int values) {
         if (this instanceof Decided(LogId log, long instance, int index) && index >= 0) {

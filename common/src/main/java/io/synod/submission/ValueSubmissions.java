@@ -22,17 +22,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes values from any thread to the client, which runs on the loop's thread and takes all waiting values at once.
- * The values of one thread stay in their order. If too many calls wait, or the client's queue is full, a value is
+ * Passes values from any thread to the client, which runs on the event loop's thread and takes all waiting values at
+ * once. The values of one thread stay in their order. If too many calls wait, or the client's queue is full, a value is
  * refused and its caller is told at once. A value whose idempotency key is already outstanding here is not submitted
  * again, and its caller gets the outcome of the first value.
  */
 public final class ValueSubmissions implements OutputSink {
 
-    /** How many calls may wait for the loop. */
+    /** The most calls of {@code submit} that may wait for the event loop to take their values. */
     private static final int WAITING_MAX = 1 << 17;
     /**
-     * The only lane in use. The values of all threads share one session, so that they can share blocks and datagrams.
+     * The client's lane (an ordered sequence of values with its own session) that carries all values. All threads use
+     * the same lane, so that their values can share log entries and datagrams.
      */
     private static final int LANE = 0;
     private static final ValueOutcome QUEUE_FULL = new ValueOutcome.Refused(RefusalReason.QUEUE_FULL);
@@ -45,7 +46,7 @@ public final class ValueSubmissions implements OutputSink {
          * Receives the common outcome of consecutive values.
          *
          * @param first the index of the first of these values in the submitted list, from 0
-         * @param count how many, 1 or more
+         * @param count the number of these values, 1 or more
          * @param outcome the outcome of the first value; its index or number is one higher for each further value
          */
         void accept(int first, int count, ValueOutcome outcome);
@@ -54,7 +55,10 @@ public final class ValueSubmissions implements OutputSink {
     /** The values of one call, with their keys; {@code keys} is null if the values have none. */
     private record Arrival(List<Bytes> values, @Nullable List<ValueKey> keys, Outcomes outcomes) {}
 
-    /** Values without a key that the client has taken. The first {@code told} of them have their outcome. */
+    /**
+     * The values of one call without keys, after the client has taken them. The caller has been given the outcomes of
+     * the first {@code told} values.
+     */
     private static final class Pending {
         private final long serial;
         private final int count;
@@ -71,9 +75,12 @@ public final class ValueSubmissions implements OutputSink {
     private final Client client;
     private final Supplier<EventLoop> loop;
     private final ConcurrentLinkedQueue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
-    /** How many calls wait for the loop. The thread that raises this from 0 wakes the loop. */
+    /** How many calls wait for the event loop. The thread that raises this count from 0 wakes the loop. */
     private final AtomicInteger waiting = new AtomicInteger();
-    /** The calls without keys that still lack outcomes, by serial. Only the loop's thread uses this queue. */
+    /**
+     * The calls without keys that still wait for outcomes, in the order in which the client took their values. Only the
+     * loop's thread uses this queue.
+     */
     private final ArrayDeque<Pending> pending = new ArrayDeque<>();
     private final KeysUnderWay keyed = new KeysUnderWay();
     private final AtomicBoolean followsLoop = new AtomicBoolean();
@@ -90,9 +97,10 @@ public final class ValueSubmissions implements OutputSink {
     }
 
     /**
-     * Submits a value. The outcome is completed on the loop's thread, or at once when the value is not taken.
+     * Submits a value. The returned future is completed on the event loop's thread, or at once if the value cannot be
+     * queued.
      *
-     * @param value not to be changed afterwards
+     * @param value the value, whose bytes must not be changed afterwards
      * @param key the value's idempotency key, null if it has none
      */
     public CompletableFuture<ValueOutcome> submit(Bytes value, @Nullable Bytes key) {
@@ -104,23 +112,23 @@ public final class ValueSubmissions implements OutputSink {
     /**
      * Submits a value.
      *
-     * @param value not to be changed afterwards
+     * @param value the value, whose bytes must not be changed afterwards
      * @param key the value's idempotency key, null if it has none
-     * @param outcome receives the outcome once, on the loop's thread, or on the calling thread if the value is not
-     *     taken; must not block
+     * @param outcome receives the outcome once, on the loop's thread, or on the calling thread if the value cannot be
+     *     queued; must not block
      */
     public void submit(Bytes value, @Nullable Bytes key, Consumer<ValueOutcome> outcome) {
         submit(List.of(value), key == null ? null : List.of(key), (first, count, known) -> outcome.accept(known));
     }
 
     /**
-     * Submits values in their order. If a value is too large, only that value is refused. Apart from that, values
-     * without keys are taken all or none.
+     * Submits values in their order. If a value is too large, only that value is refused. Otherwise, if the values have
+     * no keys, the client takes either all of them or none.
      *
-     * @param values at least one; not to be changed afterwards
+     * @param values one or more values; neither the list nor the values may be changed afterwards
      * @param keys the idempotency key of each value, null if none has one
      * @param outcomes receives each value's outcome once, on the loop's thread, or on the calling thread if the value
-     *     is not taken
+     *     cannot be queued
      */
     public void submit(List<Bytes> values, @Nullable List<Bytes> keys, Outcomes outcomes) {
         Arrival arrival = new Arrival(values, keys == null ? null : keysOf(keys, values), outcomes);
@@ -158,8 +166,8 @@ public final class ValueSubmissions implements OutputSink {
     }
 
     /**
-     * Gives every outstanding value an outcome when the loop has ended, because a failed loop leaves the client no
-     * chance to do so.
+     * Gives every outstanding value an outcome after the event loop has ended. The client cannot report these outcomes
+     * itself if the loop has failed.
      */
     private void end(EventLoop target) {
         ValueOutcome failed = new ValueOutcome.NodeFailed(whyEnded(target));
@@ -181,8 +189,8 @@ public final class ValueSubmissions implements OutputSink {
                 taken++;
                 next.outcomes.accept(0, next.values.size(), why);
             }
-            // While the loop runs, a thread that finds other calls waiting does not wake the loop. It relies on this
-            // thread to see its call.
+            // A submitting thread that finds other calls waiting does not wake the loop. So while the loop runs, this
+            // method repeats until no call waits, or that thread's call would never be answered.
         } while (waiting.addAndGet(-taken) > 0 && !hasEnded(target));
     }
 
@@ -201,12 +209,14 @@ public final class ValueSubmissions implements OutputSink {
                 }
             }
             take(unkeyed, nowNanos);
-            // A thread that finds other calls waiting does not wake the loop. It relies on this method to see its call.
+            // A submitting thread that finds other calls waiting does not wake the loop. So this method repeats until
+            // no call waits, or that thread's call would never be taken.
         } while (waiting.addAndGet(-taken) > 0);
     }
 
     /**
-     * Submits the values of consecutive calls, together if there is room for all of them, and then empties the list.
+     * Submits the values of several calls, and then empties the list. The values are submitted together if the client
+     * takes all of them, and otherwise call by call.
      */
     private void take(List<Arrival> unkeyed, long nowNanos) {
         if (unkeyed.isEmpty()) {
@@ -226,7 +236,10 @@ public final class ValueSubmissions implements OutputSink {
         unkeyed.clear();
     }
 
-    /** Submits the values of one call. If one of them is too large, each is submitted by itself, so that only that one is refused. */
+    /**
+     * Submits the values of one call. If a value is too large, each value is submitted by itself, so that only the
+     * oversized value is refused.
+     */
     private void takeAlone(List<Bytes> values, Outcomes outcomes, long nowNanos) {
         Admission admission = client.submit(LANE, values, nowNanos);
         RefusalReason refusal = admission.refusal();
@@ -243,8 +256,8 @@ public final class ValueSubmissions implements OutputSink {
     }
 
     /**
-     * Submits the values of several calls together. If that throws, the callers are told here that the node failed,
-     * because no other place knows of these calls any more.
+     * Submits the values of several calls together. If the client throws, this method tells the callers that the node
+     * failed. No other code could tell them, because their calls have already left the queue.
      */
     private Admission submit(List<Arrival> taken, long nowNanos) {
         try {
@@ -306,8 +319,8 @@ public final class ValueSubmissions implements OutputSink {
     }
 
     /**
-     * Passes an outcome to the callers. Outcomes come in the order of the serials, except for values with a key, whose
-     * outcomes come singly and at any time.
+     * Passes an outcome to the callers. The outcomes of values without a key arrive in the order in which the client
+     * took the values. The outcomes of values with a key arrive one by one, in any order.
      */
     private void complete(long firstSerial, int count, ValueOutcome outcome) {
         if (count == 1 && keyed.complete(firstSerial, outcome)) {

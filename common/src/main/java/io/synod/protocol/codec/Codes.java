@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 final class Codes {
 
     /**
-     * The third value of the flag that says whether a message carries or asks for batches. It means that the message carries or asks
-     * for only the envelopes of the batches.
+     * The value of a message's contents flag that stands for envelopes, which are batches without the bytes of their
+     * values. The flag's other values are 0 for votes only and 1 for whole batches.
      */
     static final byte ENVELOPES = 2;
 

@@ -5,13 +5,16 @@ import io.synod.protocol.seal.DatagramCipher;
 /** The offsets and sizes of the fields of a datagram. All integers are big-endian. */
 final class DatagramLayout {
 
-    /** "SYND". */
+    /** The first four bytes of every datagram: "SYND" in ASCII. */
     static final int MAGIC = 0x53594E44;
 
     /** No flag is set in a datagram that is not sealed. */
     static final int FLAGS_NONE = 0;
 
-    /** Frames are encrypted, and the check is an authentication tag. */
+    /**
+     * The flag of a sealed datagram, whose frames are encrypted and which ends with an authentication tag instead of a
+     * CRC.
+     */
     static final int FLAG_SEALED = 1;
 
     /** The key id of a datagram that is not sealed. */
@@ -29,22 +32,31 @@ final class DatagramLayout {
     static final int MEMBERSHIP_AT = 36;
     static final int HEADER_BYTES = 40;
 
-    /** The size of the CRC-32C over all preceding bytes. A sealed datagram has its authentication tag in this place instead. */
+    /**
+     * The size of the CRC-32C that ends a plain-text datagram and covers all bytes before it. A sealed datagram has its
+     * authentication tag in this place instead.
+     */
     static final int CHECK_BYTES = 4;
 
     /**
-     * The room that is reserved for the check. It is the size of the longer of the two checks, so that the capacity of a datagram is
-     * the same with and without sealing.
+     * The room that is reserved at the end of a datagram for the CRC or the authentication tag. It is the size of the
+     * tag, which is the longer of the two, so that the capacity of a datagram is the same with and without sealing.
      */
     static final int CHECK_BYTES_MAX = DatagramCipher.TAG_BYTES;
 
-    /** A frame's type (1 byte) and the length of its body (2 bytes). */
+    /** The size of a frame's header: the frame's type (1 byte) and the length of its body (2 bytes). */
     static final int FRAME_BYTES = 3;
 
-    /** Hash (8 bytes), length of the message (4), length of a chunk (2), index of the chunk (4). */
+    /**
+     * The size of a fragment's header: the message's hash (8 bytes) and length (4), the chunk length (2) and the
+     * chunk's index (4).
+     */
     static final int FRAGMENT_HEADER_BYTES = 18;
 
-    /** The smallest chunk that a receiver accepts. It bounds how many chunks a message may have, whatever the sender claims. */
+    /**
+     * The smallest chunk length (bytes of a message per fragment) that a receiver accepts. It bounds how many fragments
+     * a message may have, whatever the sender claims.
+     */
     static final int CHUNK_BYTES_MIN = 256;
 
     private DatagramLayout() {}

@@ -18,8 +18,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates and decodes datagrams, one at a time. Its accessors describe the current datagram until the next one is read. No input
- * makes it throw. Not thread-safe.
+ * Validates and decodes datagrams, one at a time. The accessors describe the current datagram until the next one is
+ * read. The reader never throws on bad input. Not thread-safe.
  */
 public final class DatagramReader {
 
@@ -47,7 +47,7 @@ public final class DatagramReader {
     private int fragmentCount;
     private int level = Levels.OLDEST;
 
-    /** Makes a reader of the levels that this build speaks. */
+    /** Creates a reader that accepts the protocol levels that this build speaks. */
     public DatagramReader(long clusterId, ClusterLayout layout) {
         this(clusterId, layout, Levels.OWN);
     }
@@ -134,8 +134,8 @@ public final class DatagramReader {
     }
 
     /**
-     * Authenticates and decrypts a sealed datagram whose header was acceptable. If that succeeds, everything that is read afterwards
-     * is what the sender wrote.
+     * Authenticates and decrypts a sealed datagram whose header was acceptable. If that succeeds, the header and the
+     * messages can be trusted to be as the sender wrote them.
      *
      * @param cipher the cipher of the sender that the header names
      * @param receiver this node, as encoded by {@link DatagramCipher#receiverBytes}
@@ -316,7 +316,7 @@ public final class DatagramReader {
     /**
      * Decodes a message that was reassembled from fragments. If it is acceptable, {@link #messages} then holds only this message.
      *
-     * @param joined the message's type, then its body; the decoded message shares this array
+     * @param joined the message's type byte followed by its body; the decoded message shares this array
      * @return null if the message is acceptable, otherwise the reason for rejecting it
      */
     public @Nullable RejectReason readJoined(Bytes joined) {
@@ -342,7 +342,7 @@ public final class DatagramReader {
         return buffer.getLong(fragments[fragment]);
     }
 
-    /** The length of the message that a fragment belongs to, its type included. */
+    /** Returns the length in bytes of the message that a fragment belongs to, including the message's type byte. */
     public int fragmentMessageBytes(int fragment) {
         return buffer.getInt(fragments[fragment] + 8);
     }

@@ -39,7 +39,7 @@ public final class DatagramWriter {
         begin();
     }
 
-    /** Begins a new datagram; what was written before is gone. */
+    /** Begins a new datagram, and discards the previous one. */
     public void begin() {
         // The unchanging fields are still in the buffer, but rewriting all 40 bytes is cheap, and simpler than tracking what changed.
         buffer.clear();
@@ -63,7 +63,7 @@ public final class DatagramWriter {
     /**
      * Adds a message if there is room.
      *
-     * @param size its {@link MessageSize}
+     * @param size the size of the message's body, from {@link MessageSize}
      * @return whether there was room
      */
     public boolean append(Message message, int size) {
@@ -75,22 +75,28 @@ public final class DatagramWriter {
         return true;
     }
 
-    /** Adds a fragment of a link if there is room, and returns whether there was. An empty datagram always has room. */
+    /**
+     * Adds a fragment of a message that is sent over a link. Returns false if there is no room for it. An empty
+     * datagram always has room.
+     */
     public boolean append(LinkFragment fragment, EncodedMessage message) {
         return LinkFrames.write(fragment, message, buffer);
     }
 
-    /** Adds an acknowledgement of a link if there is room, and returns whether there was. */
+    /** Adds the acknowledgement of a link's fragments. Returns false if there is no room for it. */
     public boolean append(Acknowledgement acknowledgement) {
         return LinkFrames.write(acknowledgement, buffer);
     }
 
-    /** Adds the {@linkplain LinkFrames#stampMicros times} of a link if there is room; returns whether there was. */
+    /**
+     * Adds the {@linkplain LinkFrames#stampMicros timestamps} by which a link measures its round trip. Returns false if
+     * there is no room for them.
+     */
     public boolean appendTimes(int stampMicros, int echoMicros) {
         return LinkFrames.writeTimes(stampMicros, echoMicros, buffer);
     }
 
-    /** Adds a part of a large message to an empty datagram. */
+    /** Adds one fragment of a large message. The datagram must be empty. */
     public void appendFragment(LargeMessage large, int index) {
         int chunkBytes = DatagramLayout.chunkOf(buffer.capacity());
         int from = index * chunkBytes;
@@ -119,7 +125,10 @@ public final class DatagramWriter {
         return size <= messageBytesMax(datagramBytesMax);
     }
 
-    /** Completes the datagram in plain text and returns it, from position to limit. It is valid until {@link #begin} is called. */
+    /**
+     * Completes the datagram in plain text. The returned buffer holds the datagram from position to limit, and is valid
+     * until {@link #begin} is called.
+     */
     public ByteBuffer finish(long sequence) {
         int end = buffer.position();
         buffer.putLong(DatagramLayout.SEQUENCE_AT, sequence);
@@ -132,7 +141,8 @@ public final class DatagramWriter {
     }
 
     /**
-     * Completes and seals the datagram and returns it, from position to limit. It is valid until {@link #begin} is called.
+     * Completes and seals the datagram. The returned buffer holds the datagram from position to limit, and is valid
+     * until {@link #begin} is called.
      *
      * @param receiver the destination, as encoded by {@link DatagramCipher#receiverBytes}
      */

@@ -11,19 +11,19 @@ import io.synod.protocol.message.Submit;
 import java.nio.ByteBuffer;
 
 /**
- * A message as a link carries it: its type, then its body. The batch at its end is not copied, so that a message costs little memory
- * while it waits for several links.
+ * A message that is encoded for sending over a link, as its type byte followed by its body. The batch at the end of the
+ * message is not copied, so that a message costs little memory while it is queued for several peers.
  *
- * @param head the type and the fields
+ * @param head the type byte and the fields before the batch
  * @param tail the batch; empty if the head holds the whole message
  */
 public record EncodedMessage(Bytes head, Bytes tail) {
 
     /**
-     * Encodes a message at {@link Levels#LINKS}.
+     * Encodes a message at protocol level {@link Levels#LINKS}.
      *
-     * @throws IllegalArgumentException if it is larger than {@link ProtocolLimits#MESSAGE_BYTES_MAX}: roles make no such
-     *     message
+     * @throws IllegalArgumentException if the message is larger than {@link ProtocolLimits#MESSAGE_BYTES_MAX}, which
+     *     would be a bug in the role that made it
      */
     public static EncodedMessage of(Message message) {
         LargeMessage.requireAllowed(message, MessageSize.of(message));

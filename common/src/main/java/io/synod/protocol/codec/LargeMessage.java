@@ -23,11 +23,11 @@ public final class LargeMessage {
     private long sendings;
 
     /**
-     * Encodes a message: its type, then its body.
+     * Encodes a message as its type byte followed by its body.
      *
-     * @param size its {@link MessageSize}
-     * @throws IllegalArgumentException if it is larger than {@link ProtocolLimits#MESSAGE_BYTES_MAX}: roles make no such
-     *     message
+     * @param size the size of the message's body, from {@link MessageSize}
+     * @throws IllegalArgumentException if the message is larger than {@link ProtocolLimits#MESSAGE_BYTES_MAX}, which
+     *     would be a bug in the role that made it
      */
     @SuppressWarnings("ReferenceEquality") // detects the same message object, sent to another destination
     public void encode(Message message, int size, int level) {
@@ -62,8 +62,9 @@ public final class LargeMessage {
     }
 
     /**
-     * Returns the index of the fragment with which the next transmission begins. Each transmission begins at another fragment, spread
-     * evenly by the golden ratio, so that a receiver whose buffer overflows does not lose the same fragments each time.
+     * Returns the index of the fragment with which the next transmission begins. Each transmission begins at a
+     * different fragment, so that a receiver whose buffer overflows does not lose the same fragments each time.
+     * Multiples of the golden ratio spread the starting points evenly.
      */
     public int nextStart(int fragmentCount) {
         long spread = (sendings++ * 0x9E3779B97F4A7C15L) >>> 32;

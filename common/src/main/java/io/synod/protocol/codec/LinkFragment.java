@@ -7,10 +7,10 @@ package io.synod.protocol.codec;
  * @param number counts the fragments of the link, from 1; a retransmitted fragment keeps its number
  * @param oldest the lowest fragment number that the sender still retransmits; less than {@link #SPAN_MAX} below {@code number}
  * @param sending counts the transmissions of the link, including retransmissions, and may wrap around
- * @param urgent whether the receiver is to acknowledge it at once
- * @param messageBytes the length of the message, its type included
+ * @param urgent whether the receiver is to acknowledge the fragment at once
+ * @param messageBytes the length of the message, including its type byte
  * @param chunkBytes the length of each fragment of the message except the last
- * @param index which fragment of its message it is, from 0
+ * @param index the index of the fragment within its message, from 0
  */
 public record LinkFragment(long number, long oldest, int sending, boolean urgent, int messageBytes, int chunkBytes,
         int index) {
@@ -26,17 +26,17 @@ public record LinkFragment(long number, long oldest, int sending, boolean urgent
         return DatagramLayout.chunkCount(messageBytes, chunkBytes);
     }
 
-    /** The number of the first fragment of its message. */
+    /** The number of the first fragment of the message that this fragment belongs to. */
     public long first() {
         return number - index;
     }
 
-    /** Where its bytes begin in the message. */
+    /** The offset in the message at which this fragment's bytes begin. */
     public int offset() {
         return index * chunkBytes;
     }
 
-    /** How many bytes of the message it carries. */
+    /** How many bytes of the message this fragment carries. */
     public int length() {
         return Math.min(chunkBytes, messageBytes - offset());
     }

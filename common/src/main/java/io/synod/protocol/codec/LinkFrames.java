@@ -26,7 +26,10 @@ public final class LinkFrames {
     private static final int FRAGMENT_BYTES = 8 + 2 + 4 + 1 + 4 + 2 + 4;
     private static final int TIMES_FRAME_BYTES = DatagramLayout.FRAME_BYTES + TIMES_BYTES;
 
-    /** The highest fragment number that is accepted, so that adding the length of a message to it cannot overflow. */
+    /**
+     * The highest fragment number that is accepted, so that adding a message's length to a fragment number cannot
+     * overflow.
+     */
     private static final long NUMBER_MAX = Long.MAX_VALUE >> 1;
 
     private final List<LinkFragment> fragments = new ArrayList<>();
@@ -70,7 +73,8 @@ public final class LinkFrames {
     }
 
     /**
-     * An earlier timestamp of this datagram's receiver, plus the time for which the sender held that timestamp, or {@link #NO_ECHO}.
+     * The echo of a timestamp that this node sent earlier, or {@link #NO_ECHO}. The peer has added the time for which
+     * it held the timestamp, so that this wait does not count in the round trip.
      */
     public int echoMicros() {
         return echoMicros;

@@ -59,7 +59,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageDecoder {
 
-    /** The maximum length of those lists whose length the cluster's layout does not bound. */
+    /** The most items that a list of learners in a trim request or a trim state may have. */
     private static final int HELD_MAX = 65_535;
 
     private final int proposers;
@@ -72,7 +72,8 @@ final class MessageDecoder {
     }
 
     /**
-     * Decodes the message whose body is in {@code in}. Returns null if it is invalid, and {@link WireReader#rejected} then says why.
+     * Decodes the message whose body is in {@code in}. Returns null if the message is invalid, and
+     * {@link WireReader#rejected} then says why.
      */
     @Nullable
     Message decode(MessageType type, int level, WireReader in) {
@@ -347,7 +348,8 @@ final class MessageDecoder {
         int proposerId = in.getInt();
         long incarnation = in.getLong();
         Ballot last = lastBallot;
-        // Nearly all messages name the leader's ballot, so the last decoded object is reused.
+        // Nearly all messages name the leader's ballot, so the last decoded ballot is reused instead of allocating a
+        // new one.
         if (last.round() == round && last.proposerId() == proposerId && last.incarnation() == incarnation) {
             return last;
         }
@@ -371,7 +373,10 @@ final class MessageDecoder {
         return id;
     }
 
-    /** Reads a batch. Its length is limited because the receiver may have to pass it on in a message with more fields. */
+    /**
+     * Reads a batch. Its length is limited because the receiver may have to pass the batch on in a message with more
+     * fields.
+     */
     private static Bytes batch(WireReader in, int length) {
         in.require(length <= ProtocolLimits.BATCH_BYTES_MAX);
         return in.getBytes(length);

@@ -196,7 +196,11 @@ final class MessageEncoder {
         }
     }
 
-    /** Below {@link Levels#LINKS} there are no envelopes, so a learner that wants them asks for whole batches. */
+    /**
+     * Encodes whether a learner asks for votes only, for whole batches, or for envelopes (batches without the bytes of
+     * their values). Levels below {@link Levels#LINKS} have no envelopes, so there the learner asks for whole batches
+     * instead.
+     */
     private static byte wish(boolean values, boolean envelopes, int level) {
         return values && envelopes && level >= Levels.LINKS ? Codes.ENVELOPES : Codes.of(values);
     }

@@ -39,7 +39,7 @@ import io.synod.protocol.message.TrimState;
 import io.synod.protocol.message.Trimmed;
 import java.util.List;
 
-/** How many bytes the body of a message takes. {@link MessageEncoder} writes exactly as many. */
+/** Computes the size in bytes of a message's body. {@link MessageEncoder} writes exactly that many bytes. */
 public final class MessageSize {
 
     static final int BALLOT = 20;
@@ -50,7 +50,7 @@ public final class MessageSize {
 
     static final int DIGEST = 16;
 
-    /** Instance, ballot and the length of the value. */
+    /** The size of a promise page's entry without its value: the instance, the ballot and the length of the value. */
     static final int ACCEPTED_ENTRY_FIXED = INSTANCE + BALLOT + 4;
 
     static final int PREFIX_HASH = INSTANCE + 8;
@@ -59,7 +59,7 @@ public final class MessageSize {
 
     private MessageSize() {}
 
-    /** Returns the length of the message's body in bytes, its frame not counted. */
+    /** Returns the length of the message's body in bytes, without the header of its frame. */
     public static int of(Message message) {
         return switch (message) {
             case Prepare unused -> BALLOT + INSTANCE + LOG_ID;

@@ -111,9 +111,9 @@ public enum MessageType {
     }
 
     /**
-     * Returns whether a code belongs to a message that only earlier builds of protocol level 2 send. Receivers skip such a message,
-     * because the other messages of its datagram are valid. Level 3 uses the last of these codes for {@link ClockReading}, so that
-     * level-3 builds that predate the log's time skip that message too.
+     * Returns whether a code belongs to a message that only earlier builds of protocol level 2 send. Receivers skip
+     * such a message, because the other messages of its datagram are valid. Level 3 reuses the last of these codes for
+     * {@link ClockReading}, so that older level-3 builds, which do not know that message, skip it too.
      */
     static boolean isRetired(int code, int level) {
         return code >= RETIRED_FIRST && code <= RETIRED_LAST && (level < Levels.LINKS || code != CLOCK_READING.code);

@@ -11,16 +11,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reassembles messages from fragments. A fragment is matched to its message by the message's hash and length and by the chunk length.
- * So the fragments of a retransmission fill the gaps of an earlier transmission, even if another node sends them. A client's fragments
- * complete only that client's messages, because a sender that is free to choose its bytes can find two messages with the same 64-bit
- * hash. Not thread-safe.
+ * Reassembles messages from fragments. A fragment is matched to its message by the message's hash and length and by the
+ * chunk length. So the fragments of a retransmission fill the gaps of an earlier transmission, even if another node
+ * sends them. But a client's fragments are never combined with those of another sender, because a sender that is free
+ * to choose its bytes can find two messages with the same 64-bit hash. Not thread-safe.
  *
- * <p>The room is bounded in messages and in bytes. An incomplete message counts against the sender of its first fragment. All clients
- * together may use half of the room, and each client a quarter. When a new message does not fit, a message that has received no
- * fragment for a while is dropped, preferably one of the same sender. If there is no such message, the new message is refused. So no
- * sender can block the messages of others by claiming room, and a sender that sends more than its share at once still gets some of its
- * messages completed.
+ * <p>The room for incomplete messages is bounded, both in their number and in bytes. An incomplete message counts
+ * against the sender of its first fragment. All clients together may use half of the room, and each client a quarter.
+ * When a new message does not fit, a message that has received no fragment for a while is dropped, preferably one of
+ * the same sender. If there is no such message, the new message is refused. So no sender can block other senders by
+ * filling the room. A sender that exceeds its share still gets some of its messages completed.
  */
 public final class Reassembler {
 
@@ -29,7 +29,7 @@ public final class Reassembler {
         INCOMPLETE,
         /** There is no room for the message, because other incomplete messages fill it. */
         NO_ROOM,
-        /** {@link #joined} holds the message. */
+        /** The message is complete, and {@link #joined} returns it. */
         JOINED,
         /** All fragments arrived, but the joined bytes do not have the hash that the fragments name. The message was dropped. */
         HASH_MISMATCH
@@ -61,8 +61,9 @@ public final class Reassembler {
     private static final long LIVE_NANOS = 1_000_000_000L;
 
     /**
-     * A message that has received no fragment for this long may be dropped to make room for a new message of the same sender. The time
-     * is shorter because the sender may be repeating the contents under another hash.
+     * A message that has received no fragment for this long may be dropped to make room for a new message of the same
+     * sender. This time is shorter than {@link #LIVE_NANOS} because the sender may be repeating the contents under
+     * another hash.
      */
     private static final long OWN_LIVE_NANOS = 50_000_000L;
 
@@ -80,7 +81,7 @@ public final class Reassembler {
      * Creates an empty reassembler.
      *
      * @param bytesMax the room in bytes; at least the size of the largest message
-     * @param untouchedNanosMax after how long without a further fragment a message is given up
+     * @param untouchedNanosMax how long an incomplete message is kept after its latest fragment arrived
      */
     public Reassembler(int messagesMax, long bytesMax, long untouchedNanosMax) {
         this.messagesMax = messagesMax;
@@ -132,7 +133,7 @@ public final class Reassembler {
         return Outcome.JOINED;
     }
 
-    /** The message last joined: its type, then its body. */
+    /** Returns the message that was completed last, as its type byte followed by its body. */
     public Bytes joined() {
         return joined;
     }

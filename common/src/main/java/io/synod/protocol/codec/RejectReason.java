@@ -2,17 +2,20 @@ package io.synod.protocol.codec;
 
 import java.util.Locale;
 
-/** Why a datagram, or a message in it, was not acted on. The order is that of the checks. */
+/**
+ * Why a datagram, or a message in it, was not acted on. The reasons are listed roughly in the order in which they are
+ * checked.
+ */
 public enum RejectReason {
-    /** Fewer bytes than a header, a message frame and a check need. */
+    /** The datagram is too short to hold a header, one frame, and a checksum or authentication tag. */
     TOO_SHORT,
-    /** More bytes than a datagram can have. */
+    /** The input is longer than the largest UDP datagram. */
     TOO_LONG,
     /** The datagram does not begin with this protocol's magic number. */
     MAGIC,
     /** The datagram has a protocol level that is too old or too new for this node. */
     VERSION,
-    /** A flag that is not known here. */
+    /** The header has a flag that this build does not know. */
     FLAGS,
     /** The datagram is in plain text, but this node accepts only sealed datagrams. */
     UNSEALED,
@@ -20,19 +23,22 @@ public enum RejectReason {
     SEALED,
     /** The datagram belongs to another cluster. */
     CLUSTER,
-    /** Sealed with a key that is not in the ring of this node. */
+    /** The header names a key that this node does not have. */
     KEY_ID,
     /** The checksum does not match, so the datagram is corrupt or truncated. */
     CHECKSUM,
     /** The sender's type is unknown, or this node does not accept datagrams from nodes of that type. */
     SENDER_TYPE,
-    /** No node of that type and id is configured. */
+    /** No node with the sender's type and id is configured. */
     SENDER_ID,
     /** The header has an incarnation, sequence number or membership number that no sender would use. */
     HEADER_FIELD,
-    /** The node's own datagram came back, or another process claims its name. */
+    /** The node's own datagram came back, or another process uses this node's type and id. */
     OWN,
-    /** The datagram is sealed by an unknown sender, and was not opened because too many datagrams of unknown senders arrived. */
+    /**
+     * The sealed datagram was not opened, because that needs a new key derivation and the rate limit on derivations was
+     * reached.
+     */
     NOT_TRIED,
     /**
      * The authentication tag is wrong. The datagram is forged, corrupt, truncated, meant for another node, or sealed with a different
@@ -43,25 +49,25 @@ public enum RejectReason {
     LEFT_INCARNATION,
     /** The sequence number was seen before, or is too old to be checked (rule S11). */
     REPLAYED,
-    /** A message type that is not known. */
+    /** The datagram has a message of an unknown type. */
     MESSAGE_TYPE,
-    /** A message, list or value that does not end where its lengths say. */
+    /** A message, list or value does not end where its length field says. */
     MESSAGE_LENGTH,
-    /** A field outside its range. */
+    /** A field of a message is outside its allowed range. */
     MESSAGE_FIELD,
     /** The sender's incarnation has not yet answered a challenge of this node. */
     NOT_ADMITTED,
     /** The sender knows a newer membership than this node. This node asks the sender for that membership first. */
     OLD_MEMBERSHIP,
-    /** The sender is an acceptor of a former log, which the cluster's present log continues. */
+    /** The sender is an acceptor of a former log. That log has ended, and the cluster's present log continues it. */
     ENDED_LOG,
-    /** A token that this node did not issue, or issued too long ago. */
+    /** A challenge response has a token that this node did not issue, or issued too long ago. */
     TOKEN,
     /** A node of the sender's type may not send this message. */
     NO_RIGHT,
-    /** No role of this node takes this message. */
+    /** This node hosts no role that handles this type of message. */
     NO_RECEIVER,
-    /** A fragment that does not fit its message. */
+    /** A fragment's header is invalid, or its index or length does not fit the length of its message. */
     FRAGMENT,
     /** There is no room to reassemble the fragment's message, because other incomplete messages fill the room. */
     FRAGMENT_ROOM,

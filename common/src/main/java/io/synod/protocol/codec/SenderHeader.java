@@ -5,7 +5,7 @@ import io.synod.protocol.NodeType;
 /**
  * The header fields that are the same in every datagram of a sender.
  *
- * @param clusterId names the cluster
+ * @param clusterId the id of the sender's cluster
  * @param type the sender's type
  * @param id the sender's configured id; 0 for a client
  * @param incarnation the sender's incarnation, never 0

@@ -34,7 +34,7 @@ final class WireReader {
         rejected = null;
     }
 
-    /** Why what was read so far is not acceptable, or null if it is. */
+    /** Returns the reason for rejecting the input, or null if no error was found so far. */
     @Nullable
     RejectReason rejected() {
         return rejected;
@@ -50,7 +50,7 @@ final class WireReader {
         }
     }
 
-    /** Rejects if a field is outside its range. */
+    /** Rejects the input if a field is outside its range. */
     void require(boolean inRange) {
         if (!inRange) {
             reject(RejectReason.MESSAGE_FIELD);
@@ -119,8 +119,8 @@ final class WireReader {
     }
 
     /**
-     * Returns {@code count} if it is at most {@code countMax} and that many items of at least {@code itemBytes} fit into the remaining
-     * bytes. Otherwise rejects the input and returns 0.
+     * Validates and returns the number of items in a list. If {@code count} is negative or exceeds {@code countMax}, or
+     * the remaining bytes cannot hold that many items of {@code itemBytes} each, rejects the input and returns 0.
      */
     int requireCount(int count, int countMax, int itemBytes) {
         if (count < 0 || count > countMax || (long) count * itemBytes > remaining()) {

@@ -12,30 +12,44 @@ final class EntryLayout {
 
     static final int KIND_MEMBERS = 7;
 
-    /** Exists from protocol level {@link io.synod.protocol.Levels#LINKS} on, as the last entry of a batch. */
+    /**
+     * The kind of the timestamp entry that ends a batch, from protocol level {@link io.synod.protocol.Levels#LINKS} on.
+     */
     static final int KIND_TIMESTAMP = 123;
 
-    /** This kind and the next appear only in {@link Envelopes}, never in a batch. */
+    /**
+     * The kind of the entry that replaces a block of values in {@link Envelopes}. Like {@link #KIND_KEYED_ENVELOPE}, it
+     * never appears in a batch.
+     */
     static final int KIND_ENVELOPE = 124;
 
     static final int KIND_KEYED_ENVELOPE = 125;
-    /** Exists from protocol level {@link io.synod.protocol.Levels#LINKS} on. */
+    /**
+     * The kind of the entry that marks a log as formed at protocol level {@link io.synod.protocol.Levels#LINKS}. Lower
+     * levels do not have this kind.
+     */
     static final int KIND_LEVEL_MARK = 126;
 
-    /** Kind (1 byte) and length of the body (4 bytes). */
+    /** The size of an entry's header: the kind (1 byte) and the length of the body (4 bytes). */
     static final int HEADER_BYTES = 5;
 
     static final int GENESIS_BODY_BYTES = 4 + 4 + 8 + 4;
     static final int OPEN_BODY_BYTES = 8 + 8 + 4;
     static final int SESSION_BODY_BYTES = 8 + 4;
 
-    /** Session, first number and count, before the values themselves. */
+    /**
+     * The size of the fields before the values of a block: the session, the first value's number and the count of
+     * values.
+     */
     static final int VALUES_PREFIX_BYTES = SESSION_BODY_BYTES + 8 + 4;
 
-    /** Session, first number, count, and the length of the values that the envelope leaves out. */
+    /**
+     * The size of an envelope's body: the session, the first value's number, the count of values, and the total length
+     * of the values, which the envelope leaves out.
+     */
     static final int ENVELOPE_BODY_BYTES = VALUES_PREFIX_BYTES + 4;
 
-    /** Session, number and the key's length, before the key and the value. */
+    /** The size of the fields before the key of a keyed value: the session, the value's number and the key's length. */
     static final int KEYED_PREFIX_BYTES = SESSION_BODY_BYTES + 8 + 1;
 
     /** The size of the length field before each value. */

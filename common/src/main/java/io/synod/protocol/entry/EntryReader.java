@@ -20,7 +20,10 @@ public final class EntryReader {
     private final boolean ofEnvelopes;
     private int leftOutBytes;
 
-    /** How many more bytes of values the envelopes may claim to stand for. In total they may not claim more than a batch can hold. */
+    /**
+     * How many more bytes of omitted values the remaining envelopes may declare. All envelopes of a batch together may
+     * not declare more bytes than a batch can hold.
+     */
     private int envelopedBytesLeft = ProtocolLimits.BATCH_BYTES_MAX;
 
     private int ordinal = -1;
@@ -48,12 +51,12 @@ public final class EntryReader {
         this.in = batch.buffer();
     }
 
-    /** The position of the entry last returned, from 0. */
+    /** The index in the batch of the entry that was returned last, from 0. */
     public int ordinal() {
         return ordinal;
     }
 
-    /** Whether reading ended before the end because the bytes do not fit the layout. */
+    /** Whether reading stopped before the end of the batch because the bytes do not fit the layout. */
     public boolean isMalformed() {
         return malformed;
     }
@@ -63,12 +66,15 @@ public final class EntryReader {
         return in.position();
     }
 
-    /** Returns how many bytes of values the envelope of the entry last returned leaves out. It is 0 unless envelopes are read. */
+    /**
+     * Returns how many bytes of values were omitted from the entry that was returned last. The result is 0 unless the
+     * reader reads {@link Envelopes}.
+     */
     public int leftOutBytes() {
         return leftOutBytes;
     }
 
-    /** Returns the next entry, or null at the end or at a byte that does not fit. */
+    /** Returns the next entry, or null if the batch has ended or the next entry is malformed. */
     public @Nullable LogEntry next() {
         if (malformed || !in.hasRemaining()) {
             return null;

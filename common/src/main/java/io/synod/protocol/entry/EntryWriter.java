@@ -50,7 +50,7 @@ public final class EntryWriter {
         return this;
     }
 
-    /** Adds the entry that follows the genesis entry in a log that is formed at protocol level 3. */
+    /** Adds the entry that marks a log as formed at protocol level 3. The mark follows the genesis entry. */
     public EntryWriter levelMark() {
         header(EntryLayout.KIND_LEVEL_MARK, 0);
         return this;
@@ -80,7 +80,7 @@ public final class EntryWriter {
         return session(EntryLayout.KIND_CLOSE, session);
     }
 
-    /** Begins a block of values; {@link #value} appends to it and {@link #endValues} closes it. */
+    /** Begins a block of values. {@link #value} appends to the block, and {@link #endValues} closes the block. */
     public EntryWriter beginValues(SessionId session, long firstNumber) {
         requireNoBlock();
         blockStart = position;

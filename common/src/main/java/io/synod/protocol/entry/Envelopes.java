@@ -5,12 +5,13 @@ import io.synod.protocol.Levels;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch without the bytes of its values and keys. For each block of values, an envelope still gives the session, the numbers of the
- * values and their total length. A client that only appends needs nothing more to find its outcomes. All other entries are unchanged.
+ * Makes the envelopes of a batch, which are the batch without the bytes of its values and keys. Each block of values is
+ * replaced by an envelope that gives the session, the numbers of the values and their total length. All other entries
+ * are unchanged. A client that only appends needs nothing more to learn the outcomes of its values.
  */
 public final class Envelopes {
 
-    /** Stands for a key that was left out. */
+    /** The placeholder for an idempotency key that an envelope omits. */
     static final Bytes ANY_KEY = Bytes.ofUtf8("-");
 
     /** A batch shorter than this is sent whole, because that costs less than making its envelopes. */
@@ -23,8 +24,8 @@ public final class Envelopes {
     /**
      * Returns the envelopes of a batch, for an {@link EntryReader}.
      *
-     * @return null if the batch itself is to be sent. That is the case if the envelopes save little, and also if the batch is
-     *     malformed, because every reader must then stop at the same byte
+     * @return null if the batch itself is to be sent. That is the case if the envelopes would save little. A malformed
+     *     batch is also sent whole, because every reader must stop at the same byte of it
      */
     public static @Nullable Bytes of(Bytes batch) {
         if (batch.length() < BATCH_BYTES_MIN) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** One entry of a batch. {@code docs/wire-format.md} specifies the bytes. */
 public sealed interface LogEntry {
 
-    /** The first entry of instance 1: the bounds that hold for the whole log. */
+    /** The first entry of instance 1. It holds the limits on sessions and idempotency keys for the whole log. */
     record Genesis(SessionLimits limits) implements LogEntry {}
 
     /**
@@ -28,11 +28,11 @@ public sealed interface LogEntry {
     /** Keeps an idle session alive. */
     record RenewSession(SessionId session) implements LogEntry {}
 
-    /** Ends a session: its id is refused from here on. */
+    /** Ends a session. Later entries of that session deliver nothing. */
     record CloseSession(SessionId session) implements LogEntry {}
 
     /**
-     * Values of one session, numbered without a gap.
+     * A block of values, which belong to one session and have consecutive numbers.
      *
      * @param session the session
      * @param firstNumber the number of the first value, from 1
@@ -51,8 +51,8 @@ public sealed interface LogEntry {
      * A new membership, which takes effect from a later instance on (rule M1). It is the only entry of its batch, so that builds which
      * do not know this kind of entry still deliver the same values.
      *
-     * @param distance how many instances later the membership takes effect; at least as many as a leader may have undecided. It is
-     *     {@link Memberships#ALPHA}, or less in tests
+     * @param distance how many instances after this entry the membership takes effect. The distance must be at least
+     *     the number of instances that a leader may have undecided. It is {@link Memberships#ALPHA}, or less in tests
      * @param next the new membership
      */
     record Members(int distance, Membership next) implements LogEntry {
@@ -65,7 +65,7 @@ public sealed interface LogEntry {
             return before.decided(next, distance, instance);
         }
 
-        /** Returns the membership entry of a batch that holds exactly one such entry and nothing else, or null for any other batch. */
+        /** Returns the batch's membership entry if that is the batch's only entry, and otherwise null. */
         public static @Nullable Members in(Bytes batch) {
             if (batch.length() <= EntryLayout.HEADER_BYTES || batch.at(0) != EntryLayout.KIND_MEMBERS
                     || batch.intAt(1) != batch.length() - EntryLayout.HEADER_BYTES) {
@@ -94,14 +94,14 @@ public sealed interface LogEntry {
     }
 
     /**
-     * Marks a log that was formed at protocol level 3, and follows the genesis entry. Such a log needs the mark because no change of
-     * members in it names that level.
+     * Marks a log that was formed at protocol level 3. The mark follows the genesis entry. Learners otherwise take the
+     * level from membership entries, and a log that begins at level 3 has no such entry for that level.
      */
     record LevelMark() implements LogEntry {}
 
     /**
-     * The log's time when the batch was first proposed (rule C1). It is the last entry of its batch, so that builds which do not know
-     * this kind of entry still deliver the same values.
+     * The time at which the batch was first proposed, by the leader's clock for the log (rule C1). The timestamp is the
+     * last entry of its batch, so that builds which do not know this kind of entry still deliver the same values.
      *
      * @param millis milliseconds since 1970
      */

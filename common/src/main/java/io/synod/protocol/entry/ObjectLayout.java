@@ -10,9 +10,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The formats of the library's replicated objects, as far as learners need them: which values belong to an object, and how an object's
- * checkpoint is laid out. A checkpoint consists of a format (1 byte), the length of a snapshot (4 bytes) and the snapshot. Later
- * values of the object may follow, each as instance (8 bytes), index (4), time (8), length (4) and contents.
+ * The byte formats that learners must know of the client library's replicated objects. They say which values of the log
+ * belong to an object, and how an object's checkpoint is laid out. A checkpoint consists of a format (1 byte), the
+ * length of a snapshot (4 bytes) and the snapshot. Later values of the object may follow, each as instance (8 bytes),
+ * index (4), time (8), length (4) and contents.
  */
 public final class ObjectLayout {
 
@@ -25,17 +26,20 @@ public final class ObjectLayout {
     /** The longest name of an object or of a checkpoint, in bytes of UTF-8. */
     public static final int NAME_BYTES_MAX = 100;
 
-    /** A checkpoint of this length has an empty snapshot and no values, which says that the object was deleted. */
+    /** The size of a checkpoint's header. A checkpoint that has only the header says that the object was deleted. */
     public static final int HEADER_BYTES = 1 + Integer.BYTES;
 
     /**
-     * The prefix of every value of an object. It was drawn at random, so that no value of an application begins with it by accident.
-     * Its last byte is the version of the format that follows.
+     * The prefix of every log value that belongs to a replicated object. The prefix was drawn at random, so that no
+     * value of an application begins with it by accident. Its last byte is the version of the format that follows.
      */
     private static final Bytes MARK =
             Bytes.wrap(new byte[] {(byte) 0xB3, 0x1E, (byte) 0x97, 0x5C, 0x08, (byte) 0xE4, 0x62, 1});
 
-    /** A flag bit in the length of the object's name. Libraries that do not support object versions skip a value that has it set. */
+    /**
+     * A flag in the byte that holds the length of the object's name. Older client libraries, which do not support
+     * versions of objects, skip a value in which this flag is set.
+     */
     private static final int QUIET = 0x80;
 
     private static final byte FORMAT = 3;
@@ -45,7 +49,7 @@ public final class ObjectLayout {
     /** A value of an object that is stored in a checkpoint. */
     public record Value(long instance, int index, long millis, Bytes bytes) {
 
-        /** Returns the value as it is appended to a checkpoint. */
+        /** Encodes the value in the format in which it is appended to a checkpoint. */
         public byte[] toRecord() {
             ByteBuffer out = ByteBuffer.allocate(VALUE_HEADER_BYTES + bytes.length());
             bytes.writeTo(out.putLong(instance).putInt(index).putLong(millis).putInt(bytes.length()));
@@ -53,7 +57,7 @@ public final class ObjectLayout {
         }
     }
 
-    /** What a checkpoint of an object holds. */
+    /** The contents of an object's checkpoint: a snapshot, and the object's values that came after the snapshot. */
     public record Contents(byte[] snapshot, List<Value> later) {}
 
     private ObjectLayout() {}
@@ -61,7 +65,7 @@ public final class ObjectLayout {
     /**
      * Returns the bytes with which an object's values begin.
      *
-     * @param isQuiet whether libraries that do not support object versions are to skip the value
+     * @param isQuiet whether older client libraries, which do not support versions of objects, are to skip the value
      * @throws IllegalArgumentException if the name is empty or too long
      */
     public static byte[] head(String name, boolean isQuiet) {
@@ -74,7 +78,7 @@ public final class ObjectLayout {
         return head.put((byte) (text.length | (isQuiet ? QUIET : 0))).put(text).array();
     }
 
-    /** Returns whether a value belongs to any object. */
+    /** Returns whether a value of the log belongs to a replicated object. */
     public static boolean isOfObject(ByteBuffer value) {
         boolean same = value.remaining() >= MARK.length();
         for (int i = 0; same && i < MARK.length(); i++) {
@@ -83,7 +87,7 @@ public final class ObjectLayout {
         return same;
     }
 
-    /** Returns the name of the object that a value belongs to; null for any other value. */
+    /** Returns the name of the object that a value belongs to, or null if the value belongs to no object. */
     public static @Nullable String objectOf(Bytes value) {
         if (value.length() <= MARK.length() || value.at(0) != MARK.at(0) || !isOfObject(value.buffer())) {
             return null;
@@ -93,7 +97,8 @@ public final class ObjectLayout {
     }
 
     /**
-     * Returns the name of an object's checkpoints. A name that would be too long is cut short, and gets a digest.
+     * Returns the name of an object's checkpoints. A name that would be too long is cut short, and a digest of the full
+     * name is appended to keep it unique.
      *
      * @param kind {@link #SNAPSHOTS} or {@link #SKIPS}
      */

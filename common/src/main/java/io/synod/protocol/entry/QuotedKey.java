@@ -3,9 +3,10 @@ package io.synod.protocol.entry;
 import io.synod.protocol.Bytes;
 
 /**
- * Handles idempotency keys that were submitted in quotes. The key {@code "k"} is the same key as {@code k}. But a log may already hold
- * values that were delivered under {@code "k"} with the quotes included. So the entry records that the key came in quotes, by a byte
- * of value 1 before the key.
+ * Handles idempotency keys that were submitted in quotes. The quoted key {@code "k"} is the same key as {@code k}, so
+ * an entry stores the key without its quotes. But a log may already hold values whose stored key includes the quotes.
+ * So that learners can match those values too, the entry marks a key that came in quotes with a leading byte of value
+ * 1.
  */
 public final class QuotedKey {
 
@@ -23,7 +24,10 @@ public final class QuotedKey {
         return key.length() > 1 && key.at(0) == MARK;
     }
 
-    /** Returns the key of an entry with its mark removed, if it has one. */
+    /**
+     * Returns the key of an entry without the leading byte that marks a quoted key. An unmarked key is returned
+     * unchanged.
+     */
     public static Bytes bare(Bytes key) {
         return isMarked(key) ? key.slice(1, key.length() - 1) : key;
     }

@@ -8,11 +8,12 @@ import java.util.NoSuchElementException;
  * Reads and slices blocks of values. The body of a block holds each value as a 32-bit length followed by its bytes. Slices share the
  * block's array.
  *
- * <p>Check a block with {@link #longest} first, because the other methods assume that its lengths add up.
+ * <p>Check a block with {@link #longest} first, because the other methods assume that the lengths of its values add up
+ * to the length of its body.
  */
 public final class ValueBlocks {
 
-    /** The result of {@link #longest} for a block whose lengths do not add up. */
+    /** The result of {@link #longest} if the lengths of a block's values do not add up to the length of its body. */
     public static final int MALFORMED = -1;
 
     private ValueBlocks() {}
@@ -37,12 +38,15 @@ public final class ValueBlocks {
         return position == body.length() ? longest : MALFORMED;
     }
 
-    /** Returns whether a block holds exactly as many values as it says. */
+    /** Returns whether a block holds exactly as many values as its count says. */
     public static boolean isWellFormed(LogEntry.Values block) {
         return longest(block) != MALFORMED;
     }
 
-    /** Returns how many of a block's first values fit a block of {@code bytesMax} bytes; at least 1. */
+    /**
+     * Returns how many values from the start of a block fit into an entry of {@code bytesMax} bytes. The result is at
+     * least 1, even if the first value is too large.
+     */
     public static int countWithin(LogEntry.Values block, int bytesMax) {
         int position = 0;
         int count = 0;

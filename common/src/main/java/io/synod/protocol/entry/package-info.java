@@ -1,6 +1,6 @@
 /**
- * What a batch holds: the entries of the log. A batch with no entry is a no-op. Clients encode entries once; from then on
- * they are copied as bytes.
+ * The entries of the log. Each batch is a list of entries. A batch with no entry is a no-op. A client encodes each
+ * entry once, and other nodes pass the entry on as bytes.
  */
 @NullMarked
 package io.synod.protocol.entry;

@@ -6,12 +6,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a former log that a new log takes over. A new log continues a former log when the former log's acceptors are lost, or
- * when it was restored from a backup. The new log continues the numbering of the instances.
+ * The part of a former log that a new log takes over. A new log continues a former log when the former log's acceptors
+ * are lost, or when the former log was restored from a backup. The new log continues the numbering of the instances.
  *
  * @param log the former log
  * @param instance the last instance that is taken over, 1 or more
- * @param earlier what the former log itself took over; null if it took over nothing
+ * @param earlier the part of a still older log that the former log took over; null if there is none
  */
 public record Continuation(LogId log, long instance, @Nullable Continuation earlier) {
 
@@ -24,16 +24,17 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
         }
     }
 
-    /** Creates the continuation of a log that itself began with instance 1. */
+    /** Creates the continuation of a former log that itself began with instance 1. */
     public Continuation(LogId log, long instance) {
         this(log, instance, null);
     }
 
     /**
-     * Returns what a new log takes over from a cluster's present log.
+     * Returns the continuation with which a new log takes over a cluster's present log up to {@code instance}.
      *
-     * @param log the cluster's log. If nothing was delivered in that log yet, this is unknown or is the log that it continues
-     * @param own what the cluster's log itself took over; null if it took over nothing
+     * @param log the id of the present log. If that log has delivered nothing yet, the id may be unknown or may name a
+     *     former log. The new log then continues the former log that {@code own} names
+     * @param own the part of a former log that the present log took over; null if there is none
      */
     public static Continuation of(LogId log, long instance, @Nullable Continuation own) {
         return own == null || log.isKnown() && !own.ends(log) ? new Continuation(log, instance, own)
@@ -41,7 +42,7 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
     }
 
     /**
-     * Reads what {@link #toString} writes.
+     * Parses a continuation in the format of {@link #toString}.
      *
      * @throws IllegalArgumentException if the text has another format
      */
@@ -61,7 +62,10 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
         return lastOf(former) > 0;
     }
 
-    /** Returns the last instance that is taken over from a log that ended; 0 for any other log. */
+    /**
+     * Returns the last instance that the new log takes over from {@code former}, or 0 if the new log does not continue
+     * that log.
+     */
     public long lastOf(LogId former) {
         return lastOf(former::equals);
     }
@@ -80,7 +84,7 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
     /**
      * Returns whether a position in a former log denotes the same place in the new log.
      *
-     * @param named the log that the position names, as text
+     * @param named the id of the position's log, as text
      * @param next the first instance at or after the position
      */
     public boolean includes(String named, long next) {

@@ -17,9 +17,9 @@ import java.util.Set;
  * The members of the cluster and the sizes of their quorums. Membership 0 is a node's own configuration, and no acceptor votes under
  * it. Forming the log creates membership 1, which adds the acceptors' storage ids.
  *
- * @param number counts the memberships of a log
+ * @param number the number of this membership in its log; each change of members adds one
  * @param level the protocol level that the members speak ({@code docs/wire-format.md})
- * @param replicas whether acceptor, proposer and learner of one id are one node
+ * @param replicas whether the acceptor, the proposer and the learner with the same id run in one process
  * @param quorums the sizes of the acceptors' quorums
  * @param trimQuorum how many learners must hold an instance before acceptors trim it
  * @param acceptors the acceptors, by rising id
@@ -42,7 +42,7 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
         }
     }
 
-    /** Returns membership 0, which is what a node's own configuration says. */
+    /** Returns membership 0, which holds the members and quorums of a node's own configuration. */
     public static Membership configured(int level, ClusterLayout layout, Quorums quorums, int trimQuorum) {
         return new Membership(0, level, layout.replicas(), quorums, trimQuorum, members(layout.acceptorIds()),
                 members(layout.proposerIds()), members(layout.learnerIds()));
@@ -70,7 +70,7 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
         return new Membership(1, level, replicas, quorums, trimQuorum, formed, proposers, learners);
     }
 
-    /** Returns who plays which role. */
+    /** Returns the ids of the members of each role. */
     public ClusterLayout layout() {
         return new ClusterLayout(ids(acceptors), ids(proposers), ids(learners), replicas);
     }
@@ -84,8 +84,9 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns whether a store votes under an acceptor's id (rule M5). Earlier builds let an acceptor rejoin membership 1 under a
-     * storage id of a later generation, so in that membership such a store counts too.
+     * Returns whether this membership lets {@code store} vote as the given acceptor (rule M5). Earlier builds let an
+     * acceptor that had lost its store rejoin membership 1 with a storage id of a later generation. So membership 1
+     * also lets such a store vote.
      */
     public boolean names(int acceptor, StorageId store) {
         StorageId member = storageIdOf(acceptor);
@@ -125,8 +126,9 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns the membership as one node uses it. When a log is formed, only the acceptors are agreed on. So until members change for
-     * the first time, each node uses the proposers and learners of its own configuration.
+     * Returns this membership with the proposers and learners of a node's own configuration, if it is membership 1 of a
+     * cluster without replicas. When a log is formed, only the acceptors are agreed on. So until members change for the
+     * first time, each node uses the proposers and learners of its own configuration.
      */
     public Membership withOwn(ClusterLayout own) {
         if (number != 1 || replicas || own.replicas()) {
@@ -156,7 +158,10 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
         return new Membership(number, newLevel, replicas, quorums, trimQuorum, acceptors, proposers, learners);
     }
 
-    /** Returns the store that votes under an acceptor's id; {@link StorageId#UNKNOWN} if there is no such acceptor. */
+    /**
+     * Returns the storage id that this membership lists for an acceptor; {@link StorageId#UNKNOWN} if there is no such
+     * acceptor.
+     */
     public StorageId storageIdOf(int acceptor) {
         for (Member member : acceptors) {
             if (member.id() == acceptor) {
@@ -167,9 +172,10 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns the id of the log that acceptors form with this membership. The id is a hash of the acceptors' ids and storage ids, the
-     * quorum sizes and the level, so acceptors that disagree on any of these form no log. Proposers and learners are not part of the
-     * hash, because at first each node may list different ones.
+     * Returns the id of the log that acceptors form with this membership. The id is a hash of the acceptors' ids and
+     * storage ids, the quorum sizes and the level, so acceptors that disagree on any of these cannot form a log
+     * together. Proposers and learners are not part of the hash, because at first each node may be configured with
+     * different proposers and learners.
      */
     public LogId logId() {
         long aboveOldest = (long) level - Levels.OLDEST;

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MembershipBytes {
 
-    /** How many bytes memberships take at most. */
+    /** The maximum size of encoded memberships, in bytes. */
     public static final int BYTES_MAX = 1 << 16;
 
     private static final int MEMBERS_MAX = Membership.ID_MAX + 1;
 
     private MembershipBytes() {}
 
-    /** Returns the bytes of the newest two memberships of a log and where they start. */
+    /** Encodes the newest two memberships of a log, with the first instance that each of them governs. */
     public static byte[] of(Memberships memberships) {
         byte[] newest = of(memberships.newest());
         byte[] previous = memberships.previous() == null ? new byte[0] : of(memberships.previous());
@@ -76,7 +76,10 @@ public final class MembershipBytes {
         out.putShort((short) bytes.length).put(bytes);
     }
 
-    /** Reads what {@link #of(Memberships)} wrote, from position to limit. Returns null if the bytes are malformed. */
+    /**
+     * Decodes the output of {@link #of(Memberships)}, from the buffer's position to its limit. Returns null if the
+     * bytes are malformed.
+     */
     public static @Nullable Memberships readMemberships(ByteBuffer in) {
         try {
             LogId logId = new LogId(in.getLong());
@@ -102,7 +105,10 @@ public final class MembershipBytes {
         }
     }
 
-    /** Reads what {@link #of(Membership)} wrote, from position to limit. Returns null if the bytes are malformed. */
+    /**
+     * Decodes the output of {@link #of(Membership)}, from the buffer's position to its limit. Returns null if the bytes
+     * are malformed.
+     */
     public static @Nullable Membership read(ByteBuffer in) {
         try {
             int number = in.getInt();
@@ -121,8 +127,8 @@ public final class MembershipBytes {
             Membership read =
                     new Membership(number, level, replicas == 1, new Quorums(acceptors.size(), phase1, phase2),
                             trimQuorum, acceptors, proposers, learners);
-            // Acceptor ids must fit the bit sets that nodes keep. Nodes also need at least one proposer and one learner to choose
-            // from.
+            // Acceptor ids must fit into the int in which nodes keep a set of acceptors. From membership 2 on, nodes
+            // take their proposers and learners from the membership, so it needs at least one of each.
             boolean usable = read.layout().acceptors() <= Quorums.ACCEPTORS_MAX
                     && (number <= 1 || !proposers.isEmpty() && !learners.isEmpty());
             return usable ? read : null;

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A requested change of the cluster's membership.
  *
- * @param put the nodes to add or to move. An acceptor that lost its store is listed here with its present address
+ * @param put the nodes to add, or to move to another address. An acceptor that lost its store is listed here with its
+ *     present address
  * @param removed the nodes to remove
  * @param phase1 the new size of a phase-1 quorum. If null, majorities stay majorities, and any other quorum keeps its size
  * @param phase2 the new size of a phase-2 quorum; null has the same meaning as for {@code phase1}
@@ -27,8 +28,10 @@ public record MembershipChange(
     /**
      * A node and its addresses.
      *
-     * @param address the UDP address as {@code host:port}; empty if each node takes it from its own configuration
-     * @param http a learner's HTTP address as {@code host:port}; empty in the same case
+     * @param address the UDP address as {@code host:port}; empty if each node takes the address from its own
+     *     configuration
+     * @param http a learner's HTTP address as {@code host:port}; empty if each node takes the address from its own
+     *     configuration
      */
     public record Place(NodeId node, String address, String http) {
 
@@ -78,8 +81,8 @@ public record MembershipChange(
     /**
      * Returns the membership that results from applying this change to {@code present}.
      *
-     * @param stores gives the newest known storage id of an acceptor, or the unknown id. For an acceptor that is added or moved, it
-     *     gives the storage id under which the acceptor was recently heard
+     * @param stores gives the newest known storage id of an acceptor, or the unknown id. For an acceptor that is added
+     *     or moved, it gives the storage id that the acceptor has recently reported
      */
     public Membership after(Membership present, IntFunction<StorageId> stores) throws RefusedException {
         List<Member> acceptors = new ArrayList<>(present.acceptors());
@@ -108,7 +111,8 @@ public record MembershipChange(
                 changes |= put(new Member(place.node.id(), StorageId.UNKNOWN, place.address, place.http), learners);
             }
             if (!changes && place.node.type().hosts(RoleType.ACCEPTOR)) {
-                // The acceptor may have lost that store a moment ago, so the rest of the change must not rely on the store.
+                // The acceptor is a member already, with this storage id. It may have lost that store a moment ago, so
+                // the whole change is refused instead of relying on the store.
                 throw new RefusedException(
                         place.node + " is a member, with the store that it was heard with last: nothing would change");
             }
@@ -137,8 +141,8 @@ public record MembershipChange(
     }
 
     /**
-     * Returns the store that now votes for an acceptor of membership 1. An earlier build may have let the acceptor rejoin that
-     * membership with a later store.
+     * Returns the present storage id of an acceptor of membership 1. It differs from the listed id if an earlier build
+     * let the acceptor rejoin that membership with a new store.
      */
     private static StorageId latest(Member acceptor, Membership present, IntFunction<StorageId> stores) {
         StorageId store = stores.apply(acceptor.id());

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param newest the newest membership
  * @param start the first instance that the newest membership governs
  * @param previous the previous membership; null if there is none
- * @param previousStart the first instance that the previous one governs
+ * @param previousStart the first instance that the previous membership governs
  */
 public record Memberships(LogId logId, LogId continues, Membership newest, long start, @Nullable Membership previous,
         long previousStart) {
@@ -41,8 +41,9 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns the initial memberships of a newly formed log. If the log continues a former log, the continuation is hashed into the
-     * log id, and the first membership starts after the last instance that was taken over.
+     * Returns the initial memberships of a newly formed log. If the log continues a former log, the former log's id and
+     * last instance are hashed into the new log's id, and the first membership starts after the last instance that was
+     * taken over.
      */
     public static Memberships formed(Membership first, @Nullable Continuation continuation) {
         if (continuation == null) {
@@ -63,8 +64,8 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns the memberships for a node that switches to another log. The node keeps the same members until it is told those of the
-     * new log. Their number is reset to 0, because membership numbers count within one log.
+     * Returns the memberships for a node that switches to another log. The node keeps the same members until it is told
+     * the members of the new log. The membership number is reset to 0, because membership numbers count within one log.
      */
     public Memberships ofOtherLog(LogId other) {
         Membership configured =
@@ -79,7 +80,7 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
                 : new Memberships(logId, continues, newest.withOwn(own), start, previous, previousStart);
     }
 
-    /** The proposers of these memberships, each once. */
+    /** Returns the proposers of the newest and the previous membership, each once. */
     public List<NodeId> proposers() {
         List<NodeId> proposers = newest.layout().proposerNodes();
         if (previous == null) {
@@ -103,19 +104,23 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
         return learners;
     }
 
-    /** Returns whether members have changed and the newest membership lacks the node, which was removed or is not added yet. */
+    /**
+     * Returns whether a node is not a member, because it was removed or has not been added yet. Before the first change
+     * of members, the result is always false.
+     */
     public boolean leaveOut(NodeId node) {
         return number() > 1 && !newest.nodes().contains(node);
     }
 
     /**
-     * Returns whether a node's configured continuation matches what the log took over from a former log. After the second change of
-     * members, the memberships no longer record the last instance that was taken over, so only the former log's id is compared.
+     * Returns whether this log continues the former log that a node's configuration names, and after the configured
+     * instance. After the second change of members, the memberships no longer record the last instance that was taken
+     * over, so only the former log's id is compared.
      */
     public boolean continuesAs(Continuation configured) {
         if (!continues.isKnown()) {
-            // An acceptor that rejoined under an earlier build forgot which log its log continues, and told other nodes that there is
-            // none.
+            // An acceptor that rejoined under an earlier build forgot the id of the former log, and told other nodes
+            // that this log continues no log.
             boolean mayBeForgotten = hasEarlierRejoin(newest) || previous != null && hasEarlierRejoin(previous);
             return mayBeForgotten && !configured.ends(logId);
         }
@@ -146,25 +151,26 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns whether the newest or the previous membership names an acceptor's store. Only such a store makes promises and answers
-     * reads (rule M6).
+     * Returns whether the newest or the previous membership names an acceptor's store. Only an acceptor with such a
+     * store makes promises and answers the questions of linearizable reads (rule M6).
      */
     public boolean names(int acceptor, StorageId store) {
         return newest.names(acceptor, store) || previous != null && previous.names(acceptor, store);
     }
 
     /**
-     * Returns the highest instance that these memberships alone prove to be decided. The proof is that a leader proposes a change only
-     * when all instances below the start of the preceding membership are trimmed (rule M9).
+     * Returns the instance up to which the log must be decided, judging from these memberships alone. The bound holds
+     * because a leader proposes a change only when all instances below the start of the preceding membership are
+     * trimmed (rule M9).
      */
     public long settled() {
         return previous == null ? takenOver() : previousStart - 1;
     }
 
     /**
-     * Returns the memberships that hold once {@code next} is decided in {@code instance} (rule M1). All lower instances must be
-     * decided and already reflected here. If {@code next} does not have the next number, another change came first, and {@code next}
-     * is void.
+     * Returns the memberships that hold once {@code next} is decided in {@code instance} (rule M1). All lower instances
+     * must be decided and already reflected here. If the number of {@code next} is not the newest number plus one,
+     * another change came first, and {@code next} has no effect.
      */
     public Memberships decided(Membership next, int distance, long instance) {
         return next.number() == newest.number() + 1
@@ -172,13 +178,17 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
                 : this;
     }
 
-    /** Returns whether {@code other} has a newer membership of the same log, or of any log if no log is known here. */
+    /**
+     * Returns whether {@code other} has a newer membership of the same log. If this object's log id is unknown, a newer
+     * membership of any log counts.
+     */
     public boolean isBehind(Memberships other) {
         return other.number() > number() && (!logId.isKnown() || logId.equals(other.logId));
     }
 
     /**
-     * Returns whether {@code other} belongs to a log that continues this log. That log numbers its memberships from the start again.
+     * Returns whether {@code other} belongs to a log that continues this log. The continuing log restarts the numbering
+     * of memberships, so the numbers of the two logs cannot be compared.
      */
     public boolean isContinuedBy(Memberships other) {
         return logId.isKnown() && logId.equals(other.continues);

@@ -5,13 +5,15 @@ import io.synod.protocol.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * 2B, acceptor to the proposer of the ballot and to learners: the acceptor has accepted a value.
+ * Phase 2b, acceptor to the proposer of the ballot and to learners: the acceptor has accepted a value.
  *
- * @param ballot the ballot at which it accepted; the value's bytes were accepted at this ballot too
+ * @param ballot the ballot at which the acceptor accepted. If the message has a value, that value was accepted at this
+ *     ballot
  * @param instance the instance
  * @param checksum {@link Bytes#checksum} of the value
  * @param value the value, if the receiver asked this acceptor for values; null if the message is only a vote
- * @param envelopes whether {@code value} holds only the {@linkplain io.synod.protocol.entry.Envelopes envelopes} of the batch
+ * @param envelopes whether {@code value} holds only the {@linkplain io.synod.protocol.entry.Envelopes envelopes} of the
+ *     batch, which leave out the bytes of the clients' values
  */
 public record Accepted(Ballot ballot, long instance, long checksum, @Nullable Bytes value, boolean envelopes)
         implements LearnerMessage, ProposerMessage {

@@ -8,16 +8,18 @@ import io.synod.protocol.StorageId;
  * The status that an acceptor sends in each heartbeat interval to all proposers, configured learners and registered clients.
  *
  * @param storageId the acceptor's storage id
- * @param logId the log it belongs to, or {@link LogId#UNKNOWN}
- * @param status whether it votes
- * @param promised the ballot it has promised
- * @param leader the ballot of the leader it heard last, or {@link Ballot#NONE}
- * @param leaderSilentMicros for how long it has not heard that leader, in microseconds; {@link Long#MAX_VALUE} if never
- * @param trimPoint its trim point
- * @param watermark the highest watermark it heard
- * @param highestAccepted the highest instance that it accepted, or its trim point if that is higher
- * @param storedInstances how many accepted instances it holds
- * @param nearlyFull whether more than three quarters of its room or nearly all of its disk is used, so that a trim is needed
+ * @param logId the log that the acceptor belongs to, or {@link LogId#UNKNOWN}
+ * @param status whether the acceptor votes
+ * @param promised the ballot that the acceptor has promised
+ * @param leader the ballot of the leader that the acceptor heard last, or {@link Ballot#NONE}
+ * @param leaderSilentMicros the time since the acceptor last heard that leader, in microseconds; {@link Long#MAX_VALUE}
+ *     if it has never heard a leader
+ * @param trimPoint the instance up to which the acceptor has dropped its votes
+ * @param watermark the instance up to which the acceptor has heard that all instances are decided
+ * @param highestAccepted the highest instance that the acceptor has accepted, or its trim point if that is higher
+ * @param storedInstances how many accepted instances the acceptor holds
+ * @param nearlyFull whether the acceptor needs a trim, because it has used more than three quarters of its storage
+ *     limit or nearly all of its disk
  */
 public record AcceptorBeacon(
         StorageId storageId,
@@ -35,15 +37,17 @@ public record AcceptorBeacon(
 
     /** Whether an acceptor takes part in votes. */
     public enum Status {
-        /** It waits until every acceptor has noted its storage id. */
+        /** The log is not formed yet. The acceptor waits until every other acceptor has recorded its storage id. */
         FORMING,
-        /** It votes. */
+        /** The acceptor votes. */
         VOTING,
-        /** It lost its store and was told to rejoin. It votes once the leader has made its new store a member. */
+        /**
+         * The acceptor lost its store and was told to rejoin. It votes once the leader has made its new store a member.
+         */
         REJOINING,
         /**
-         * It does not vote, because it lost its store (rule S10), was removed, belongs to a different log than the other acceptors, or
-         * its store has failed.
+         * The acceptor does not vote. It has lost its store (rule S10), or was removed, or belongs to a different log
+         * than the other acceptors, or has a store that failed.
          */
         OUT
     }

@@ -3,25 +3,30 @@ package io.synod.protocol.message;
 /**
  * Asks a node to return a token. The challenge is sent to the node's configured address, or to a client's source address.
  *
- * <p>A node challenges each incarnation that it has not admitted, and acts on nothing from that incarnation until the token comes
- * back. So a datagram from a former incarnation or from a forged source causes nothing but one small datagram in reply.
+ * <p>A node challenges each new incarnation (each start of a process) of a peer, and acts on no datagram from that
+ * incarnation until the token comes back. So a datagram from a former incarnation or from a forged source causes
+ * nothing but one small datagram in reply.
  *
  * <p>A leader also sends a challenge as a <em>probe</em>, to find out whether a node runs at an address. A learner answers a probe
  * with a {@link Report} too.
  *
- * @param token identifies the challenged incarnation and a client's address, and is valid for some seconds. In a probe it identifies
- *     the probed address
+ * @param token a number that is valid for a few seconds, and only for the challenged incarnation. A client's token is
+ *     also bound to the client's address. In a probe, the token identifies the probed address
  */
 public record Challenge(long token) implements NodeMessage, LearnerMessage {
 
-    /** Returns a probe, made from a random number. */
+    /**
+     * Returns a probe, which is a challenge that tests whether a node runs at an address. Its token is the given random
+     * number.
+     */
     public static Challenge probe(int drawn) {
         return new Challenge(Integer.toUnsignedLong(drawn));
     }
 
     /**
-     * Returns whether a token belongs to a probe, which is the case if its upper half is zero. One in four billion admission tokens
-     * also looks like this. That is harmless, because the roles then only get a message that they ignore.
+     * Returns whether a token belongs to a probe, which is the case if the token's upper 32 bits are zero. One in four
+     * billion ordinary tokens is mistaken for a probe's token. The mistake is harmless, because the roles then only get
+     * a message that they ignore.
      */
     public static boolean isProbe(long token) {
         return token >>> Integer.SIZE == 0;

@@ -7,20 +7,24 @@ package io.synod.protocol.message;
  */
 public record ChallengeResponse(long token) implements NodeMessage, ProposerMessage {
 
-    /** "SYND", then three zero bytes; the level follows. */
+    /**
+     * The first seven bytes of a token that announces a protocol level: "SYND" and three zero bytes. The last byte is
+     * the level.
+     */
     private static final long LEVEL_PREFIX = 0x53594E44_00000000L;
 
     private static final long LEVEL_MASK = 0xFF;
 
     /**
-     * Returns the response by which a client announces the highest protocol level that it speaks. A response is used because a level-2
-     * build ignores a response that it did not ask for, whereas it would reject a new type of message.
+     * Returns the response by which a client announces the highest protocol level that it speaks. The level is sent as
+     * a challenge response because a level-2 build ignores a response that it did not ask for, but would reject a new
+     * type of message.
      */
     public static ChallengeResponse ofLevel(int highest) {
         return new ChallengeResponse(LEVEL_PREFIX | highest);
     }
 
-    /** Returns the level that {@link #ofLevel} was given; 0 for a response to a challenge. */
+    /** Returns the protocol level that a response from {@link #ofLevel} announces, or 0 for an ordinary response. */
     public int level() {
         return (token & ~LEVEL_MASK) == LEVEL_PREFIX ? (int) (token & LEVEL_MASK) : 0;
     }

@@ -1,4 +1,7 @@
 package io.synod.protocol.message;
 
-/** Learner to acceptor: end my registration. It ends only a registration of the incarnation that sends it. */
+/**
+ * Learner to acceptor: end my registration. The acceptor ends the registration only if the same incarnation of the
+ * learner made it.
+ */
 public record DeregisterLearner() implements AcceptorMessage {}

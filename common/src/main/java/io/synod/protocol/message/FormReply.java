@@ -6,10 +6,11 @@ import io.synod.protocol.StorageId;
 /**
  * Acceptor to acceptor: the answer to a {@link Form}, sent once the noted storage id is durable.
  *
- * @param noted the storage id that the sender has noted for the receiver. It is the id in the request, unless the sender already knew
- *     another
+ * @param noted the storage id that the sender has noted for the receiver. It is the id in the request, unless the
+ *     sender had already noted a different id
  * @param own the sender's own storage id
- * @param logId the log that the sender belongs to. While the sender is forming, it is the log that a learner told it about, or the log
- *     that it would form with the storage ids that it has noted. It is {@link LogId#UNKNOWN} until the sender has noted all ids
+ * @param logId the log that the sender belongs to. Before the log is formed, this is a log that a learner has named to
+ *     the sender, or the log that the sender would form from the noted storage ids. It is {@link LogId#UNKNOWN} until
+ *     the sender has noted the storage ids of all acceptors
  */
 public record FormReply(StorageId noted, StorageId own, LogId logId) implements AcceptorMessage {}

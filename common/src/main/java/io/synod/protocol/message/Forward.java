@@ -4,16 +4,17 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 
 /**
- * Proposer to leader: a client's submit that reached a proposer that does not lead. A submit is forwarded at most once.
+ * Proposer to leader: passes on a client's submit, because the proposer that received the submit does not lead. A
+ * submit is forwarded at most once.
  *
  * @param logId the log that the entries are for
  * @param client the incarnation of the client
- * @param attempt the attempt of the submit, or {@link #NO_ATTEMPT} for entries that a former leader had queued. Nobody is told if
- *     those entries are refused
+ * @param attempt the client's number for the submit, or {@link #NO_ATTEMPT} for entries that a former leader had
+ *     queued. Nobody is told if those entries are refused
  * @param entries the entries of the submit
  */
 public record Forward(LogId logId, long client, long attempt, Bytes entries) implements ProposerMessage {
 
-    /** Stands for no attempt; clients number their attempts from 1. */
+    /** The value of {@code attempt} if no client waits for an answer. Clients number their attempts from 1. */
     public static final long NO_ATTEMPT = 0;
 }

@@ -5,9 +5,9 @@ package io.synod.protocol.message;
  * {@link SubmitRefused}.
  *
  * @param client the incarnation of the client
- * @param attempt the attempt of the submit
- * @param reason why
- * @param leaderId who leads, as in {@link SubmitRefused}
+ * @param attempt the client's number for the refused submit
+ * @param reason why the submit was refused
+ * @param leaderId the id of the proposer that leads, as in {@link SubmitRefused}
  */
 public record ForwardRefused(long client, long attempt, SubmitRefused.Reason reason, int leaderId)
         implements ProposerMessage {}

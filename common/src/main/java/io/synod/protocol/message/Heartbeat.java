@@ -4,11 +4,11 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.LogId;
 
 /**
- * Leader to all acceptors, proposers and configured learners, each heartbeat interval.
+ * Leader to all acceptors, proposers and configured learners: I still lead. It is sent once in each heartbeat interval.
  *
- * @param logId the log that it leads
+ * @param logId the leader's log
  * @param ballot the leader's ballot
- * @param watermark the highest instance up to which the leader knows all to be decided
+ * @param watermark the instance up to which the leader knows that all instances are decided
  */
 public record Heartbeat(LogId logId, Ballot ballot, long watermark)
         implements AcceptorMessage, LearnerMessage, ProposerMessage {}

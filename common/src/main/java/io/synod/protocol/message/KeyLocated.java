@@ -10,8 +10,9 @@ import io.synod.protocol.SessionId;
  * @param session the session of the request
  * @param number the value number of the request
  * @param deliveredAt the instance in which the key's value was delivered; {@link #NOWHERE} if the key is not remembered
- * @param index that value's index among the deliveries of that instance, from 0; 0 if the key is not remembered
- * @param value that value's digest; {@link Digest#NONE} if the key is not remembered
+ * @param index the index of the key's value among the values delivered in {@code deliveredAt}, from 0; 0 if the key is
+ *     not remembered
+ * @param value the digest of the key's value; {@link Digest#NONE} if the key is not remembered
  */
 public record KeyLocated(long instance, SessionId session, long number, long deliveredAt, int index, Digest value)
         implements ClientMessage {
@@ -20,8 +21,8 @@ public record KeyLocated(long instance, SessionId session, long number, long del
     public static final long NOWHERE = 0;
 
     /**
-     * The digest that marks an append that was refused when its turn came. An append that succeeded and has no idempotency key has
-     * {@link Digest#NONE} instead.
+     * The digest in the answer about an atomic append that learners refused, for example because a condition failed.
+     * The answer about a successful append without an idempotency key has {@link Digest#NONE} instead.
      */
     public static final Digest CONFLICT = new Digest(0, 1);
 }

@@ -8,6 +8,6 @@ package io.synod.protocol.message;
  */
 public record LeaderHint(int leaderId) implements ClientMessage {
 
-    /** Nobody leads, as far as the sender knows. */
+    /** The value of {@code leaderId} if the sender knows no leader. */
     public static final int NOBODY = -1;
 }

@@ -6,8 +6,8 @@ import io.synod.protocol.LogId;
  * Acceptor to learner: you are registered.
  *
  * @param logId the log the acceptor belongs to
- * @param trimPoint its trim point
- * @param watermark the highest watermark it heard
+ * @param trimPoint the instance up to which the acceptor has dropped its votes
+ * @param watermark the instance up to which the acceptor has heard that all instances are decided
  * @param values whether the acceptor will send values, as the registration asked
  */
 public record LearnerRegistered(LogId logId, long trimPoint, long watermark, boolean values)

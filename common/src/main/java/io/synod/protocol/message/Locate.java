@@ -4,12 +4,12 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 
 /**
- * Client to learner: which index does this value have among the deliveries of this instance? The learner inside a client cannot know
- * the index if values of other clients precede the value. A learner does not answer if it has not delivered the instance yet or
- * delivers another log. The client then asks again, or asks another learner.
+ * Client to learner: which index does this value have among the deliveries of this instance? The learner inside a
+ * client cannot know the index if values of other clients precede the value. A learner does not answer if it has not
+ * delivered the instance yet, or if it belongs to another log. The client then asks again, or asks another learner.
  *
  * @param logId the log
- * @param instance the instance that delivered the value
+ * @param instance the instance in which the value was delivered
  * @param session the value's session
  * @param number the value's number in its session, from 1
  */

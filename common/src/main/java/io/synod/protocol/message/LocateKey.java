@@ -5,15 +5,16 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 
 /**
- * Client to learner: which value was delivered under this idempotency key, and at which position? The client asks when the turn of its
- * own value with that key has come, because the learner inside a client does not know the keys. A learner does not answer if it has
- * not delivered the instance yet or delivers another log. The client then asks again, or asks another learner.
+ * Client to learner: which value was delivered under this idempotency key, and at which position? The learner inside a
+ * client does not keep the table of keys, so the client asks a configured learner once its own value with that key, and
+ * all earlier values of its session, are decided. A learner does not answer if it has not delivered the instance yet,
+ * or if it belongs to another log. The client then asks again, or asks another learner.
  *
  * @param logId the log
- * @param instance the instance in which the value's turn came
+ * @param instance the instance by which the client's value and all earlier values of its session were decided
  * @param session the value's session
  * @param number the value's number in its session, from 1
- * @param key the digest of its key
+ * @param key the digest of the value's idempotency key
  */
 public record LocateKey(LogId logId, long instance, SessionId session, long number, Digest key)
         implements LearnerMessage {}

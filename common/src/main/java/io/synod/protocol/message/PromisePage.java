@@ -6,15 +6,16 @@ import io.synod.protocol.StorageId;
 import java.util.List;
 
 /**
- * 1B, acceptor to proposer: one page of a promise. It reports everything accepted in instances {@code from} to {@code through}: an
- * instance of that range that is neither listed nor trimmed was never accepted by this acceptor.
+ * Phase 1b, acceptor to proposer: one page of a promise. It reports everything accepted in instances {@code from} to
+ * {@code through}. If an instance of that range is neither listed nor trimmed, this acceptor has accepted nothing in
+ * it.
  *
  * @param ballot the ballot promised
  * @param from the first instance the page covers
  * @param through the last instance the page covers; {@link #NOTHING_ABOVE} on the last page
- * @param entries what was accepted, by rising instance
+ * @param entries the accepted batches with their ballots, by rising instance
  * @param trimPoint the acceptor's trim point. Instances at or below it are decided and dropped, and must not be taken as empty
- * @param watermark the highest watermark the acceptor heard
+ * @param watermark the instance up to which the acceptor has heard that all instances are decided
  * @param logId the log the acceptor belongs to
  * @param storageId the acceptor's own storage id
  * @param storageIds the storage ids that the acceptor knows, including its own, indexed by acceptor id

@@ -3,10 +3,11 @@ package io.synod.protocol.message;
 import io.synod.protocol.LogId;
 
 /**
- * Learner to acceptor: what is the highest instance that you have accepted? Once the learner has delivered as far as enough answers
- * name, a read from it is linearizable.
+ * Learner to acceptor: what is the highest instance that you have accepted? The learner collects enough answers to
+ * intersect every phase-2 quorum. Once it has delivered up to the highest instance in those answers, a read from the
+ * learner is linearizable.
  *
- * @param number numbers the learner's questions; the answer repeats it
+ * @param number the number of the question, which the answer repeats
  * @param logId the learner's log
  */
 public record ReadQuestion(long number, LogId logId) implements AcceptorMessage {}

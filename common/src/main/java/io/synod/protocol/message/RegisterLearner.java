@@ -3,11 +3,12 @@ package io.synod.protocol.message;
 import io.synod.protocol.LogId;
 
 /**
- * Learner (or client) to acceptor: register me until the lease runs out. The learner repeats the message to renew the lease. It
- * repeats it at once when the acceptor's incarnation changes, or when the learner starts or stops wanting values from this acceptor.
+ * Learner (or client) to acceptor: register me until the lease runs out. The learner repeats the message to renew the
+ * lease. It also registers again at once when the acceptor has restarted, or when the learner starts or stops wanting
+ * values from this acceptor.
  *
- * @param logId the log that the learner knows, or {@link LogId#UNKNOWN}. An acceptor that is told of a log that it does not have stays
- *     out
+ * @param logId the log that the learner knows, or {@link LogId#UNKNOWN}. An acceptor that is still forming a log does
+ *     not begin to vote if a learner has delivered instances of a different log
  * @param delivered the last instance the learner delivered
  * @param values whether this acceptor is to send values; otherwise it sends only votes
  * @param envelopes whether the acceptor may send {@linkplain io.synod.protocol.entry.Envelopes envelopes} instead of values

@@ -1,10 +1,11 @@
 package io.synod.protocol.message;
 
 /**
- * Proposer to client: the proposer that received this attempt has not proposed any of its entries, and never will.
+ * Proposer to client: a submit was refused. The proposer that received the submit has proposed none of the entries in
+ * it, and never will.
  *
- * @param attempt the attempt of the submit
- * @param reason why
+ * @param attempt the client's number for the refused submit
+ * @param reason why the submit was refused
  * @param leaderId the id of the proposer that leads as far as the sender knows, or {@link LeaderHint#NOBODY}
  */
 public record SubmitRefused(long attempt, Reason reason, int leaderId) implements ClientMessage {

@@ -4,8 +4,8 @@ import io.synod.protocol.LogId;
 import java.util.List;
 
 /**
- * Learner to acceptors: trim the instances up to {@code instance}, as far as the trim quorum of learners holds them. Only a learner
- * that may trim sends it.
+ * Learner to acceptors: trim the instances up to {@code instance}, but only those that enough learners (the trim
+ * quorum) have stored. Only a learner that is allowed to trim sends this request.
  *
  * @param logId the log that is to be trimmed
  * @param instance the highest instance to trim; 0 only asks for the acceptor's trim state

@@ -1,8 +1,8 @@
 package io.synod.protocol.message;
 
 /**
- * Acceptor to a node that asked for a trimmed instance or proposed in one: the instances at or below {@code trimPoint} are decided,
- * and this acceptor has dropped them.
+ * Acceptor to learner or proposer: the answer to a message that names a trimmed instance. The instances at or below
+ * {@code trimPoint} are decided, and this acceptor has dropped them.
  *
  * @param trimPoint the acceptor's trim point
  */

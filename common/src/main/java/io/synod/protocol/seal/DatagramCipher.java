@@ -10,9 +10,9 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * Seals or opens, with AES-GCM, the datagrams that one incarnation of a sender sends in one epoch. Everything after the header is
- * encrypted. The tag covers the encrypted bytes, the header and the identity of the receiver, so no other node can open the datagram.
- * Not thread-safe.
+ * Seals or opens, with AES-GCM, the datagrams that one incarnation of a sender sends in one epoch. An epoch is a range
+ * of 2^23 sequence numbers that share a key. Everything after the header is encrypted. The tag covers the encrypted
+ * bytes, the header and the identity of the receiver, so no other node can open the datagram. Not thread-safe.
  *
  * <p>The nonce is the datagram's sequence number. A random 96-bit nonce would not be safe, because two nonces might collide within
  * 2^32 datagrams, which is half a day at 100,000 datagrams a second (NIST SP 800-38D, section 8.3).
@@ -25,9 +25,9 @@ public final class DatagramCipher {
     public static final int HEADER_BYTES_MAX = 52;
 
     /**
-     * The base-2 logarithm of the number of datagrams in an epoch. Each epoch has its own key, because an attacker's advantage would
-     * exceed what RFC 9001 allows (section 6.6, appendix B) after 2^23 datagrams of any size, or 2^28 datagrams of a few hundred
-     * bytes.
+     * The base-2 logarithm of the number of datagrams in an epoch. Each epoch has its own key, because RFC 9001
+     * (section 6.6, appendix B) limits the use of one key to 2^23 datagrams of any size, or to 2^28 datagrams of a few
+     * hundred bytes.
      */
     static final int EPOCH_BITS = 23;
 
@@ -117,8 +117,8 @@ public final class DatagramCipher {
             throws GeneralSecurityException {
         nonce.putLong(SEQUENCE_AT, sequence);
         cipher.init(mode, key, new GCMParameterSpec(8 * TAG_BYTES, nonce.array()));
-        // Header and receiver are passed in one call, and with a receiver of 8 bytes they fill whole blocks. Each partial block would
-        // cost the cipher extra allocations and calls.
+        // The header and the receiver's 8 bytes are passed in one call, because together they fill whole AES blocks.
+        // Each partial block would cost the cipher extra allocations and calls.
         System.arraycopy(datagram, 0, covered, 0, headerBytes);
         System.arraycopy(receiver, 0, covered, headerBytes, receiver.length);
         cipher.updateAAD(covered, 0, headerBytes + receiver.length);

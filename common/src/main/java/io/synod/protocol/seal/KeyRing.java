@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>In the text of a ring, keys are separated by line breaks or commas, and a {@code #} begins a comment.
  *
- * @param keys one or two, with different ids
+ * @param keys one key, or two keys with different ids
  */
 public record KeyRing(List<SealKey> keys) {
 
@@ -38,7 +38,7 @@ public record KeyRing(List<SealKey> keys) {
     }
 
     /**
-     * Reads a ring's text.
+     * Parses a key ring from its text.
      *
      * @throws IllegalArgumentException with a message that says what is wrong, in which line, and what is allowed. The message never
      *     contains a secret
@@ -79,7 +79,7 @@ public record KeyRing(List<SealKey> keys) {
         return null;
     }
 
-    /** Returns the ring of client keys of the same ids. */
+    /** Returns the ring that clients are given. It has the client key of each key in this ring. */
     public KeyRing forClients() {
         return new KeyRing(keys.stream().map(SealKey::forClients).toList());
     }

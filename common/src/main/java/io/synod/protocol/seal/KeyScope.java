@@ -10,8 +10,9 @@ public enum KeyScope {
     /** The holder can act as any node of the cluster. Acceptors, proposers, learners and replicas hold such a key. */
     CLUSTER,
     /**
-     * The holder can act only as a client. A client key is derived from the cluster key with the same id, but the cluster key cannot
-     * be derived from it. So the holder can neither read nor forge the datagrams between the cluster's nodes.
+     * The holder can act only as a client. A client key is derived from the cluster key with the same id, but the
+     * cluster key cannot be derived from the client key. So the holder can neither read nor forge the datagrams between
+     * the cluster's nodes.
      */
     CLIENT;
 

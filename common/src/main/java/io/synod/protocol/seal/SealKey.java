@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A key from which the keys of senders are derived ({@link SenderKeys}). It is never used to seal anything itself.
  *
- * <p>Its text is {@code ID SCOPE SECRET}: a number from 1 to 255 that datagrams name, {@code cluster} or {@code client}, and
- * 32 random bytes in Base64.
+ * <p>The key's text is {@code ID SCOPE SECRET}. The id is a number from 1 to 255, by which datagrams name the key. The
+ * scope is {@code cluster} or {@code client}. The secret is 32 random bytes in Base64.
  */
 public final class SealKey {
 
@@ -46,7 +46,7 @@ public final class SealKey {
     }
 
     /**
-     * Reads a key's text.
+     * Parses a key from its text, {@code ID SCOPE SECRET}.
      *
      * @throws IllegalArgumentException with a message that says what is wrong and what is allowed. The message never contains the
      *     secret
@@ -70,7 +70,7 @@ public final class SealKey {
                 return id;
             }
         } catch (NumberFormatException e) {
-            // Refused below.
+            // The exception below covers this case too.
         }
         throw new IllegalArgumentException(
                 "the id of a key, its first word, is a number from " + ID_MIN + " to " + ID_MAX);
@@ -106,14 +106,14 @@ public final class SealKey {
     /**
      * Returns the secret from which the keys of senders are derived.
      *
-     * @param withClient whether a client is sender or receiver
-     * @return null if this is a client key and no client takes part
+     * @param withClient whether the sender or the receiver is a client
+     * @return null if this is a client key and {@code withClient} is false
      */
     byte @Nullable [] familySecret(boolean withClient) {
         return withClient ? clientSecret : memberSecret;
     }
 
-    /** The key with its secret, as {@link #parse} reads it. */
+    /** Returns the key with its secret, in the format that {@link #parse} reads. */
     public String text() {
         return id + " " + scope.label() + " " + Base64.getEncoder().encodeToString(secret);
     }

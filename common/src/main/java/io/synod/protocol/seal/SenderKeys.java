@@ -9,9 +9,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives the keys of a sender's incarnation from a {@link SealKey} (HKDF-SHA256, RFC 5869), one key for each epoch of its datagrams.
- * The incarnation is an input of the derivation, and each incarnation numbers its datagrams. So no nonce is used twice under one key,
- * even after a restart.
+ * Derives the keys of a sender's incarnation from a {@link SealKey} (HKDF-SHA256, RFC 5869), one key for each epoch,
+ * which is a range of 2^23 sequence numbers. The incarnation is an input of the derivation, and each incarnation
+ * numbers its datagrams. So no nonce is used twice under one key, even after a restart.
  *
  * <p>There are two families of keys. The keys for datagrams between the cluster's nodes can be derived only from a cluster key. The
  * keys for datagrams to and from clients can also be derived from the client key. Not thread-safe.

@@ -11,12 +11,13 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals or opens the stream that one node of the cluster sends to another in answer to one request. Each answer has its own key, which
- * is derived from the cluster key, a random salt from each side, and a description of the answer.
+ * Seals or opens the stream that one node of the cluster sends to another in answer to one request. Each answer has its
+ * own key, which is derived from the cluster key, a random salt from each side, and a description of the request and
+ * the answer.
  *
- * <p>The stream is cut into chunks. Each chunk is sealed with AES-GCM, with the chunk's number as the nonce, and the last chunk is
- * marked as the last. So without the cluster key nobody can read the stream, or change, truncate, replay or reorder it unnoticed. An
- * object is used for one answer, by one thread.
+ * <p>The stream is cut into chunks. Each chunk is sealed with AES-GCM, with the chunk's number as the nonce, and the
+ * last chunk is marked as the last. So without the cluster key nobody can read the stream, or change, truncate, replay
+ * or reorder it unnoticed. A cipher is used for one answer, by one thread.
  */
 public final class TransferCipher {
 
@@ -41,7 +42,7 @@ public final class TransferCipher {
      * @param sealKey a cluster key, not a client key
      * @param asked the salt of the requesting side
      * @param answered the salt of the answering side, drawn for this answer alone
-     * @param about the request, and everything that is said about the answer outside the sealed stream
+     * @param about the request, and the answer's metadata that travels outside the sealed stream, such as HTTP headers
      */
     public TransferCipher(SealKey sealKey, long clusterId, byte[] asked, byte[] answered, String about) {
         byte[] secret = sealKey.familySecret(false);

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The result of checking the conditions and consumer moves of an append against the whole log. The learner that checks them takes into
- * account everything that was delivered before it was asked.
+ * The result of checking the conditions and consumer moves of an append against the whole log. The check covers every
+ * value that was delivered before the learner was asked to check.
  *
  * @param conditions one finding for each condition, in the order of the conditions
  * @param consumers for each move, the present position of its consumer; {@link Place#NOWHERE} if the consumer does not exist
@@ -18,11 +18,11 @@ public record AppendFindings(LogId log, List<Finding> conditions, List<Place> co
 
     /** The result of checking one condition. The ordinals are used as wire codes. */
     public enum Kind {
-        /** The stream has no value between the condition's place and the finding's place. */
+        /** The stream has no value from the position in the condition up to {@link Finding#place}. */
         UNCHANGED,
-        /** The stream has a value at the finding's place. */
+        /** The stream has changed since the position in the condition: it has a value at {@link Finding#place}. */
         CHANGED,
-        /** Retention has dropped the condition's place. The log now begins at the finding's place. */
+        /** The log is no longer retained at the position in the condition. It now begins at {@link Finding#place}. */
         GONE
     }
 
@@ -40,7 +40,7 @@ public record AppendFindings(LogId log, List<Finding> conditions, List<Place> co
     }
 
     /**
-     * Reads what {@link #toBytes} wrote.
+     * Decodes the output of {@link #toBytes}.
      *
      * @throws IllegalArgumentException if the bytes are malformed
      */

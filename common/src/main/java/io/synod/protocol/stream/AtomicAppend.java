@@ -11,10 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An append of values and consumer moves, with conditions. Either all values and moves take effect at one place of the log, or none
- * does.
+ * A request to append values and to move the stored positions of consumers, provided that its conditions hold. Either
+ * all values and moves take effect together in one instance, or none does.
  *
- * <p>An append is submitted as one keyed value, which consists of these parts:
+ * <p>An append is submitted as a single value with a key. That value consists of these parts:
  *
  * <ol>
  *   <li>the mark of a {@link LabeledValue}, with kind 3;
@@ -24,16 +24,16 @@ import org.jspecify.annotations.Nullable;
  *   <li>the number of conditions (1 byte), then each condition as a name and a place.
  * </ol>
  *
- * @param hasKey whether the append's key is an idempotency key. Otherwise the key exists only to make the client ask a learner for the
- *     verdict
+ * @param hasKey whether the append's key is an idempotency key. Otherwise the key exists only to make the client ask a
+ *     learner whether the append succeeded
  * @param values the labeled values, each preceded by its length, as in the body of a block of values
  */
 public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves, List<Condition> conditions) {
 
-    /** A value before it is encoded. */
+    /** One value of an append with its streams and headers, before it is encoded. */
     public record Value(Labels labels, Bytes bytes) {}
 
-    /** Holds if a stream has no value at or after a place. */
+    /** A condition of an append. It is met if {@code stream} has no value at or after the position {@code since}. */
     public record Condition(String stream, Place since) {}
 
     /**
@@ -47,7 +47,7 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
     /**
      * Makes an append.
      *
-     * @throws IllegalArgumentException if it exceeds a bound, which the message names
+     * @throws IllegalArgumentException if the append exceeds a limit. The exception's message names the limit
      */
     public static AtomicAppend of(boolean hasKey, List<Value> values, List<Move> moves, List<Condition> conditions) {
         StreamLimits.requireAtMost(values.size(), StreamLimits.VALUES_AN_APPEND_MAX, "an append", "values");
@@ -92,7 +92,7 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
         return new AtomicAppend(false, List.of(), moves, conditions);
     }
 
-    /** Returns the labeled value at an index. */
+    /** Returns the append's value at an index, encoded as a {@link LabeledValue}. */
     public Bytes value(int index) {
         return values.get(index).slice(Integer.BYTES, values.get(index).length() - Integer.BYTES);
     }
@@ -185,7 +185,10 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
         return place.isNowhere() ? Place.NOWHERE : place;
     }
 
-    /** Reads a name. The name must encode back to the same bytes, because snapshots store the names of consumers. */
+    /**
+     * Reads a name. The name must be valid UTF-8, because snapshots store the names of consumers and must get the same
+     * bytes when they encode a name again.
+     */
     private static String readName(ByteBuffer in) {
         byte[] bytes = new byte[Byte.toUnsignedInt(in.get())];
         in.get(bytes);

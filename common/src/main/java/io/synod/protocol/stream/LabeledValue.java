@@ -29,18 +29,24 @@ public record LabeledValue(Bytes whole, int headersAt) {
     static final int KIND_FOLLOWED = 2;
     static final int KIND_APPEND = 3;
 
-    /** The mark was drawn at random, so that no value of an application begins with it. */
+    /**
+     * The first four bytes of the mark that begins every labeled value. The mark was drawn at random, so that no value
+     * of an application begins with it by accident.
+     */
     private static final int MARK_HIGH = 0xC7_4A_E1_09;
 
     private static final int MARK_LOW = 0x8D_F2_35_00;
     private static final int KIND_BITS = 0xFF;
 
-    /** Returns whether a value begins with the mark. */
+    /** Returns whether a value begins with the 7-byte mark that identifies labeled values and appends. */
     public static boolean isMarked(Bytes value) {
         return value.length() >= MARK_BYTES && isMarkedAt(value, 0);
     }
 
-    /** Returns whether the mark begins at an offset. At least 8 bytes must remain from that offset on. */
+    /**
+     * Returns whether the mark that identifies labeled values and appends begins at {@code offset}. At least 8 bytes
+     * must remain from that offset on.
+     */
     public static boolean isMarkedAt(Bytes bytes, int offset) {
         return bytes.intAt(offset) == MARK_HIGH && (bytes.intAt(offset + Integer.BYTES) & ~KIND_BITS) == MARK_LOW;
     }
@@ -53,7 +59,9 @@ public record LabeledValue(Bytes whole, int headersAt) {
         return out.putInt(MARK_HIGH).putInt(MARK_LOW | kind);
     }
 
-    /** Reads a value; returns null for a plain one. It never throws. */
+    /**
+     * Parses a value that has streams or headers. Returns null if the bytes do not have that layout. It never throws.
+     */
     public static @Nullable LabeledValue of(Bytes value) {
         int kind = kindOf(value);
         if (kind != KIND_LAST && kind != KIND_FOLLOWED || value.length() == MARK_BYTES) {
@@ -121,7 +129,7 @@ public record LabeledValue(Bytes whole, int headersAt) {
         return headersAt + Short.BYTES + twoBytes(whole, headersAt);
     }
 
-    /** Returns the application's own bytes. */
+    /** Returns the bytes that the application submitted, without the streams and headers. */
     public Bytes value() {
         return whole.slice(valueAt(), whole.length() - valueAt());
     }

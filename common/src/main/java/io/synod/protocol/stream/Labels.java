@@ -12,7 +12,7 @@ import java.util.Map;
 /**
  * The streams and headers of a value.
  *
- * @param headers in the order in which they were given
+ * @param headers the names and texts of the headers, in the order in which they were given
  */
 public record Labels(List<String> streams, Map<String, String> headers) {
 
@@ -32,7 +32,7 @@ public record Labels(List<String> streams, Map<String, String> headers) {
      * Returns a value with these labels attached, in the form in which it is submitted. If there are no labels, the value is returned
      * unchanged, unless it happens to begin with the mark of a labeled value.
      *
-     * @throws IllegalArgumentException if the labels exceed a bound, which the message names
+     * @throws IllegalArgumentException if the labels exceed a limit. The exception's message names the limit
      */
     public Bytes attachTo(Bytes value) {
         return isEmpty() && !LabeledValue.isMarked(value) ? value : encode(value, false);

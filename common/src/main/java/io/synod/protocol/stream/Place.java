@@ -8,7 +8,7 @@ public record Place(long instance, int index) implements Comparable<Place> {
     /** A place before every value. As the position of a consumer, it means that the consumer does not exist. */
     public static final Place NOWHERE = new Place(0, 0);
 
-    /** How many bytes a place has. */
+    /** The size of an encoded place, in bytes. */
     public static final int BYTES = Long.BYTES + Integer.BYTES;
 
     public static Place read(ByteBuffer in) {

@@ -30,7 +30,10 @@ public final class StreamLimits {
 
     private StreamLimits() {}
 
-    /** Returns the bytes of a stream's name. A name must not end in an asterisk, which stands for a prefix where streams are read. */
+    /**
+     * Returns the bytes of a stream's name. A name must not end in an asterisk, because readers use a final asterisk to
+     * select all streams with a prefix.
+     */
     public static Bytes stream(String name) {
         if (name.endsWith("*")) {
             throw new IllegalArgumentException(
