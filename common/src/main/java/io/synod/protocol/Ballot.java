@@ -1,8 +1,8 @@
 package io.synod.protocol;
 
 /**
- * A ballot number, ordered by round, then proposer id, then the proposer's incarnation. Because the incarnation is part of the ballot,
- * a restarted proposer cannot reuse a ballot from before its restart for another value (rule S1).
+ * A ballot number, ordered by round, then proposer id, then the proposer's incarnation. Because the incarnation is part
+ * of the ballot, a restarted proposer cannot reuse a ballot from before its restart for another value (rule S1).
  *
  * @param round the round, from 1; 0 only in {@link #NONE}
  * @param proposerId the id of the proposer that chose the ballot

@@ -9,7 +9,9 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.zip.CRC32C;
 
-/** An immutable sequence of bytes. It is a view of an array that is no longer written to, and slices share that array. */
+/**
+ * An immutable sequence of bytes. It is a view of an array that is no longer written to, and slices share that array.
+ */
 public final class Bytes {
 
     private static final VarHandle INT =
@@ -80,7 +82,9 @@ public final class Bytes {
         return array == other.array;
     }
 
-    /** Returns the offset at which these bytes begin in {@code other}, or -1 if they are not a slice of {@code other}. */
+    /**
+     * Returns the offset at which these bytes begin in {@code other}, or -1 if they are not a slice of {@code other}.
+     */
     @SuppressWarnings("ReferenceEquality") // the arrays are compared by identity on purpose
     public int offsetIn(Bytes other) {
         int from = offset - other.offset;
@@ -103,7 +107,10 @@ public final class Bytes {
         buffer.put(array, offset, length);
     }
 
-    /** Copies {@code count} bytes, starting at {@code from}, into {@code buffer} at its position, and moves the position. */
+    /**
+     * Copies {@code count} bytes, starting at {@code from}, into {@code buffer} at its position, and moves the
+     * position.
+     */
     public void writeTo(ByteBuffer buffer, int from, int count) {
         Objects.checkFromIndexSize(from, count, length);
         buffer.put(array, offset + from, count);

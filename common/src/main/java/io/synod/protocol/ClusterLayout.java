@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * Says which roles a cluster has and which node hosts each role. The nodes are either separate services with one role each, or
- * replicas, each of which hosts an acceptor, a proposer and a learner.
+ * Says which roles a cluster has and which node hosts each role. The nodes are either separate services with one role
+ * each, or replicas, each of which hosts an acceptor, a proposer and a learner.
  *
  * @param acceptorIds the ids of the acceptors
  * @param proposerIds the ids of the proposers
@@ -29,8 +29,8 @@ public record ClusterLayout(Ids acceptorIds, Ids proposerIds, Ids learnerIds, bo
     }
 
     /**
-     * Returns this layout with the proposers and learners of another layout added. If either layout has replicas, returns this layout
-     * unchanged.
+     * Returns this layout with the proposers and learners of another layout added. If either layout has replicas,
+     * returns this layout unchanged.
      */
     public ClusterLayout withProposersAndLearnersOf(ClusterLayout other) {
         return replicas || other.replicas ? this
@@ -48,7 +48,10 @@ public record ClusterLayout(Ids acceptorIds, Ids proposerIds, Ids learnerIds, bo
         return proposerIds.end();
     }
 
-    /** Returns the highest id of a configured learner plus one, which is the number of learners unless the ids have gaps. */
+    /**
+     * Returns the highest id of a configured learner plus one, which is the number of learners unless the ids have
+     * gaps.
+     */
     public int learners() {
         return learnerIds.end();
     }

@@ -3,8 +3,8 @@ package io.synod.protocol;
 import java.util.Locale;
 
 /**
- * The type of a process on the network, with the default ports of that type. A replica hosts an acceptor, a proposer and a learner
- * under one id.
+ * The type of a process on the network, with the default ports of that type. A replica hosts an acceptor, a proposer
+ * and a learner under one id.
  */
 public enum NodeType {
     ACCEPTOR(1, 7_700),

@@ -7,7 +7,8 @@ public final class ProtocolLimits {
     public static final int DATAGRAM_BYTES_MAX = 65_507;
 
     /**
-     * The smallest datagram size that can be configured, in bytes. It is the size that every IPv4 host must accept, minus the headers.
+     * The smallest datagram size that can be configured, in bytes. It is the size that every IPv4 host must accept,
+     * minus the headers.
      */
     public static final int DATAGRAM_BYTES_MIN = 548;
 
@@ -20,7 +21,10 @@ public final class ProtocolLimits {
     /** The highest limit on the size of a value that can be configured, in bytes. */
     public static final int VALUE_BYTES_MAX = 16 << 20;
 
-    /** The size of the largest message, in bytes. It has room for one value of the largest size and the fields around that value. */
+    /**
+     * The size of the largest message, in bytes. It has room for one value of the largest size and the fields around
+     * that value.
+     */
     public static final int MESSAGE_BYTES_MAX = VALUE_BYTES_MAX + 4_096;
 
     /**
@@ -30,7 +34,9 @@ public final class ProtocolLimits {
      */
     public static final int BATCH_BYTES_MAX = MESSAGE_BYTES_MAX - 2_048;
 
-    /** How many entries one instance may hold. There is a limit because an entry's ordinal is part of a session's id. */
+    /**
+     * How many entries one instance may hold. There is a limit because an entry's ordinal is part of a session's id.
+     */
     public static final int ENTRIES_MAX = 65_536;
 
     /** How many values one instance may hold. */

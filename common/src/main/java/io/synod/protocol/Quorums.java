@@ -1,8 +1,8 @@
 package io.synod.protocol;
 
 /**
- * The sizes of the quorums over {@code acceptors} acceptors. Every phase-1 quorum intersects every phase-2 quorum, which is all that
- * safety requires (Howard, Malkhi, Spiegelman: Flexible Paxos, 2016).
+ * The sizes of the quorums over {@code acceptors} acceptors. Every phase-1 quorum intersects every phase-2 quorum,
+ * which is all that safety requires (Howard, Malkhi, Spiegelman: Flexible Paxos, 2016).
  *
  * @param acceptors how many acceptors the cluster has, 1 to {@link #ACCEPTORS_MAX}
  * @param phase1 how many promises make a phase-1 quorum

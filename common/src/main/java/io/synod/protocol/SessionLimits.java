@@ -4,17 +4,21 @@ package io.synod.protocol;
  * The limits of the session table and of the table of idempotency keys. They are recorded in the log's first entry, the
  * genesis entry, so that every learner applies the same limits.
  *
- * @param sessionsMax how many sessions the table holds; when it is full, the session that has been idle for longest is dropped
+ * @param sessionsMax how many sessions the table holds; when it is full, the session that has been idle for longest is
+ *     dropped
  * @param windowMax the most values a session may have outstanding
  * @param expiryInstances how many instances a session or a key may stay unused before it expires
- * @param keysMax how many idempotency keys are remembered; at the limit, the key that has been unused for longest is forgotten
+ * @param keysMax how many idempotency keys are remembered; at the limit, the key that has been unused for longest is
+ *     forgotten
  */
 public record SessionLimits(int sessionsMax, int windowMax, long expiryInstances, int keysMax) {
 
     /** The smallest session table that a cluster may be formed with. The learner inside a client assumes this size. */
     public static final int SESSIONS_FLOOR = 16_384;
 
-    /** The lowest limit on remembered keys that a cluster may have. It is enough for all the entries of one instance. */
+    /**
+     * The lowest limit on remembered keys that a cluster may have. It is enough for all the entries of one instance.
+     */
     public static final int KEYS_FLOOR = 65_536;
 
     /** The highest limit on remembered keys. It keeps snapshots small enough for a learner to handle easily. */

@@ -5,7 +5,10 @@ import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.SubmitRefused;
 import org.jspecify.annotations.Nullable;
 
-/** The wire codes of enumerated fields. They are listed explicitly, so that reordering an enum does not change the wire format. */
+/**
+ * The wire codes of enumerated fields. They are listed explicitly, so that reordering an enum does not change the wire
+ * format.
+ */
 final class Codes {
 
     /**

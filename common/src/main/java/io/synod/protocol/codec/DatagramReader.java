@@ -65,7 +65,10 @@ public final class DatagramReader {
         this.decoder = new MessageDecoder(layout);
     }
 
-    /** Sets whether the reader accepts only sealed datagrams or only plain-text datagrams. A new reader accepts only plain text. */
+    /**
+     * Sets whether the reader accepts only sealed datagrams or only plain-text datagrams. A new reader accepts only
+     * plain text.
+     */
     public void expectSealed(boolean expected) {
         sealedExpected = expected;
         if (expected && sealed.length == 0) {
@@ -75,11 +78,11 @@ public final class DatagramReader {
     }
 
     /**
-     * Validates the header of a datagram, and also the checksum if the datagram is in plain text. A sealed datagram must be
-     * {@link #open opened} before anything but its header is read, and until then the header cannot be trusted.
+     * Validates the header of a datagram, and also the checksum if the datagram is in plain text. A sealed datagram
+     * must be {@link #open opened} before anything but its header is read, and until then the header cannot be trusted.
      *
-     * @param datagram the bytes from position to limit, which must not change while the datagram is read. Position and limit are left
-     *     as they are, and the byte order is set to big-endian
+     * @param datagram the bytes from position to limit, which must not change while the datagram is read. Position and
+     *     limit are left as they are, and the byte order is set to big-endian
      * @return null if the datagram is acceptable, otherwise the reason for rejecting it
      */
     public @Nullable RejectReason readHeader(ByteBuffer datagram) {
@@ -189,8 +192,8 @@ public final class DatagramReader {
     }
 
     /**
-     * Returns whether the datagram has a protocol level that this node does not speak. Only the parts of such a datagram that are the
-     * same at every level are read.
+     * Returns whether the datagram has a protocol level that this node does not speak. Only the parts of such a
+     * datagram that are the same at every level are read.
      */
     public boolean isOfOtherLevel() {
         return !levels.speaks(level);
@@ -303,18 +306,23 @@ public final class DatagramReader {
         return messages;
     }
 
-    /** The frames of the datagram that belong to the link from its sender. The object is reused for the next datagram. */
+    /**
+     * The frames of the datagram that belong to the link from its sender. The object is reused for the next datagram.
+     */
     public LinkFrames linkFrames() {
         return linkFrames;
     }
 
-    /** Returns how many fragments of a {@link LargeMessage} the datagram holds. The fragments of a link are not counted. */
+    /**
+     * Returns how many fragments of a {@link LargeMessage} the datagram holds. The fragments of a link are not counted.
+     */
     public int fragmentCount() {
         return fragmentCount;
     }
 
     /**
-     * Decodes a message that was reassembled from fragments. If it is acceptable, {@link #messages} then holds only this message.
+     * Decodes a message that was reassembled from fragments. If it is acceptable, {@link #messages} then holds only
+     * this message.
      *
      * @param joined the message's type byte followed by its body; the decoded message shares this array
      * @return null if the message is acceptable, otherwise the reason for rejecting it

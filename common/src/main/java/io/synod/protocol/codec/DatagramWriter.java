@@ -20,8 +20,8 @@ public final class DatagramWriter {
     /**
      * Creates a writer whose datagrams are at most as large as its buffer.
      *
-     * @param buffer at least {@link io.synod.protocol.ProtocolLimits#DATAGRAM_BYTES_MIN} bytes. If datagrams are to be sealed, it must
-     *     be a heap buffer that spans its whole array
+     * @param buffer at least {@link io.synod.protocol.ProtocolLimits#DATAGRAM_BYTES_MIN} bytes. If datagrams are to be
+     *     sealed, it must be a heap buffer that spans its whole array
      */
     public DatagramWriter(SenderHeader sender, ByteBuffer buffer) {
         this.sender = sender;
@@ -30,8 +30,8 @@ public final class DatagramWriter {
     }
 
     /**
-     * Begins a new datagram, like {@link #begin()}. This datagram and all later ones carry the number of the given membership, and are
-     * written at its protocol level.
+     * Begins a new datagram, like {@link #begin()}. This datagram and all later ones carry the number of the given
+     * membership, and are written at its protocol level.
      */
     public void begin(Membership newest) {
         level = newest.level();
@@ -41,7 +41,8 @@ public final class DatagramWriter {
 
     /** Begins a new datagram, and discards the previous one. */
     public void begin() {
-        // The unchanging fields are still in the buffer, but rewriting all 40 bytes is cheap, and simpler than tracking what changed.
+        // The unchanging fields are still in the buffer, but rewriting all 40 bytes is cheap, and simpler than tracking
+        // what changed.
         buffer.clear();
         buffer.putInt(DatagramLayout.MAGIC)
                 .put((byte) level)

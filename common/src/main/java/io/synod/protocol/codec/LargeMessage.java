@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The encoding of a message that does not fit into a datagram and is sent in fragments. One object is reused for successive messages.
- * A message that goes to several destinations is encoded only once. Not thread-safe.
+ * The encoding of a message that does not fit into a datagram and is sent in fragments. One object is reused for
+ * successive messages. A message that goes to several destinations is encoded only once. Not thread-safe.
  */
 public final class LargeMessage {
 

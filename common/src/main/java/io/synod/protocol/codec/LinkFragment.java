@@ -1,11 +1,12 @@
 package io.synod.protocol.codec;
 
 /**
- * The header of one transmission of a fragment over a link. A message is identified by its sender and the number of its first
- * fragment.
+ * The header of one transmission of a fragment over a link. A message is identified by its sender and the number of its
+ * first fragment.
  *
  * @param number counts the fragments of the link, from 1; a retransmitted fragment keeps its number
- * @param oldest the lowest fragment number that the sender still retransmits; less than {@link #SPAN_MAX} below {@code number}
+ * @param oldest the lowest fragment number that the sender still retransmits; less than {@link #SPAN_MAX} below
+ *     {@code number}
  * @param sending counts the transmissions of the link, including retransmissions, and may wrap around
  * @param urgent whether the receiver is to acknowledge the fragment at once
  * @param messageBytes the length of the message, including its type byte
@@ -16,8 +17,8 @@ public record LinkFragment(long number, long oldest, int sending, boolean urgent
         int index) {
 
     /**
-     * How many consecutive fragment numbers a link may have outstanding. An acknowledgement with one bit for each of them still fits
-     * into the smallest datagram.
+     * How many consecutive fragment numbers a link may have outstanding. An acknowledgement with one bit for each of
+     * them still fits into the smallest datagram.
      */
     public static final int SPAN_MAX = 3_584;
 

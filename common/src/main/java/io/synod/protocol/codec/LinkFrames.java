@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frames of a datagram that belong to the link between its sender and its receiver: fragments, an acknowledgement, and timestamps.
- * An object holds the frames of one datagram until the next datagram is read. Not thread-safe.
+ * The frames of a datagram that belong to the link between its sender and its receiver: fragments, an acknowledgement,
+ * and timestamps. An object holds the frames of one datagram until the next datagram is read. Not thread-safe.
  */
 public final class LinkFrames {
 
@@ -42,7 +42,10 @@ public final class LinkFrames {
 
     LinkFrames() {}
 
-    /** Returns how many bytes of a message a fragment carries, so that the fragment and the timestamps together fill a datagram. */
+    /**
+     * Returns how many bytes of a message a fragment carries, so that the fragment and the timestamps together fill a
+     * datagram.
+     */
     public static int chunkBytes(int datagramBytesMax) {
         return DatagramLayout.roomOf(datagramBytesMax) - DatagramLayout.FRAME_BYTES - FRAGMENT_BYTES
                 - TIMES_FRAME_BYTES;
@@ -90,7 +93,10 @@ public final class LinkFrames {
         hasTimes = false;
     }
 
-    /** Reads the frame whose body is in {@code in}. Returns null if the frame is acceptable, otherwise the reason for rejecting it. */
+    /**
+     * Reads the frame whose body is in {@code in}. Returns null if the frame is acceptable, otherwise the reason for
+     * rejecting it.
+     */
     @Nullable
     RejectReason read(int code, WireReader in, ByteBuffer datagram, int body) {
         if (code == FRAGMENT) {

@@ -54,8 +54,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the bodies of messages and validates every field, so that a decoded field can be used as an index or a bound without a
- * further check. Not thread-safe.
+ * Decodes the bodies of messages and validates every field, so that a decoded field can be used as an index or a bound
+ * without a further check. Not thread-safe.
  */
 final class MessageDecoder {
 

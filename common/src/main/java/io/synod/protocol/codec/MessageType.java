@@ -120,8 +120,8 @@ public enum MessageType {
     }
 
     /**
-     * Returns whether this message has the same format at every protocol level. Nodes use these messages to find out which level other
-     * nodes speak.
+     * Returns whether this message has the same format at every protocol level. Nodes use these messages to find out
+     * which level other nodes speak.
      */
     boolean isOfEveryLevel() {
         return this == ECHO || this == ECHO_REPLY;

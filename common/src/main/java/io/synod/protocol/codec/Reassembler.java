@@ -31,14 +31,18 @@ public final class Reassembler {
         NO_ROOM,
         /** The message is complete, and {@link #joined} returns it. */
         JOINED,
-        /** All fragments arrived, but the joined bytes do not have the hash that the fragments name. The message was dropped. */
+        /**
+         * All fragments arrived, but the joined bytes do not have the hash that the fragments name. The message was
+         * dropped.
+         */
         HASH_MISMATCH
     }
 
     /**
      * Identifies an incomplete message.
      *
-     * @param client the only client whose fragments count for the message; null if the fragments of all configured nodes count
+     * @param client the only client whose fragments count for the message; null if the fragments of all configured
+     *     nodes count
      */
     private record Key(@Nullable NodeId client, long hash, int length, int chunkBytes) {}
 
@@ -197,8 +201,8 @@ public final class Reassembler {
     }
 
     /**
-     * Returns whether a new message and the incomplete messages that match {@code ofThem} together fit into {@code 1 / share} of the
-     * room. If no message matches, the new message always fits.
+     * Returns whether a new message and the incomplete messages that match {@code ofThem} together fit into
+     * {@code 1 / share} of the room. If no message matches, the new message always fits.
      */
     private boolean fits(Predicate<Partial> ofThem, int length, int share) {
         int messages = 0;
@@ -212,7 +216,9 @@ public final class Reassembler {
         return messages == 0 || (messages < messagesMax / share && messageBytes + length <= bytesMax / share);
     }
 
-    /** Returns the key of the matching message that has gone longest without a fragment, or null if no message matches. */
+    /**
+     * Returns the key of the matching message that has gone longest without a fragment, or null if no message matches.
+     */
     private @Nullable Key oldest(Predicate<Partial> amongThem) {
         for (Map.Entry<Key, Partial> entry : partials.entrySet()) {
             if (amongThem.test(entry.getValue())) {

@@ -41,8 +41,8 @@ public enum RejectReason {
      */
     NOT_TRIED,
     /**
-     * The authentication tag is wrong. The datagram is forged, corrupt, truncated, meant for another node, or sealed with a different
-     * key that has the same id.
+     * The authentication tag is wrong. The datagram is forged, corrupt, truncated, meant for another node, or sealed
+     * with a different key that has the same id.
      */
     SEAL,
     /** The sender's incarnation has been replaced by a newer one (rule S11). */

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cursor over untrusted bytes. It never throws. A read beyond the end returns zero, and the first error is remembered as the reason
- * for rejecting the input.
+ * A cursor over untrusted bytes. It never throws. A read beyond the end returns zero, and the first error is remembered
+ * as the reason for rejecting the input.
  */
 final class WireReader {
 
@@ -16,7 +16,10 @@ final class WireReader {
     private int limit;
     private @Nullable RejectReason rejected;
 
-    /** Starts reading the range {@code from} to {@code to} of a buffer. The buffer will be reused, so bytes are copied out of it. */
+    /**
+     * Starts reading the range {@code from} to {@code to} of a buffer. The buffer will be reused, so bytes are copied
+     * out of it.
+     */
     void reset(ByteBuffer buffer, int from, int to) {
         in = buffer;
         owned = null;

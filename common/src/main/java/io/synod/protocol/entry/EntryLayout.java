@@ -1,6 +1,9 @@
 package io.synod.protocol.entry;
 
-/** The byte layout of entries. Each entry consists of a kind, the length of its body, and the body. All integers are big-endian. */
+/**
+ * The byte layout of entries. Each entry consists of a kind, the length of its body, and the body. All integers are
+ * big-endian.
+ */
 final class EntryLayout {
 
     static final int KIND_GENESIS = 1;

@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the entries of a batch in order. It never throws. It stops at the first byte that does not fit the layout, and reports the
- * batch as malformed. That place depends only on the bytes, so every learner stops at the same place.
+ * Reads the entries of a batch in order. It never throws. It stops at the first byte that does not fit the layout, and
+ * reports the batch as malformed. That place depends only on the bytes, so every learner stops at the same place.
  */
 public final class EntryReader {
 
@@ -32,8 +32,8 @@ public final class EntryReader {
     /**
      * Creates a reader of a whole batch.
      *
-     * @param level the protocol level of the membership that governs the instance. The meaning of an entry depends on this level, not
-     *     on the build that reads it
+     * @param level the protocol level of the membership that governs the instance. The meaning of an entry depends on
+     *     this level, not on the build that reads it
      */
     public EntryReader(Bytes batch, int level) {
         this(batch, level, false);
@@ -42,7 +42,8 @@ public final class EntryReader {
     /**
      * Creates a reader of a batch or of its envelopes.
      *
-     * @param ofEnvelopes whether the bytes are the {@link Envelopes} of a batch; the values are then read as empty values
+     * @param ofEnvelopes whether the bytes are the {@link Envelopes} of a batch; the values are then read as empty
+     *     values
      */
     public EntryReader(Bytes batch, int level, boolean ofEnvelopes) {
         this.ofEnvelopes = ofEnvelopes;
@@ -135,7 +136,10 @@ public final class EntryReader {
         return window < 1 ? null : new LogEntry.OpenSession(nonceHigh, nonceLow, window);
     }
 
-    /** Reads a block of values without looking into its body. {@link ValueBlocks} checks the lengths inside the body later. */
+    /**
+     * Reads a block of values without looking into its body. {@link ValueBlocks} checks the lengths inside the body
+     * later.
+     */
     private @Nullable LogEntry values(int length) {
         SessionId session = session();
         long firstNumber = in.getLong();

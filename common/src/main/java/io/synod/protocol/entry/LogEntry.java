@@ -16,8 +16,8 @@ public sealed interface LogEntry {
     record Genesis(SessionLimits limits) implements LogEntry {}
 
     /**
-     * Opens a session, whose id is the position of this entry. If a session that is still open has the same nonce, the entry opens
-     * nothing, and the client is given that session.
+     * Opens a session, whose id is the position of this entry. If a session that is still open has the same nonce, the
+     * entry opens nothing, and the client is given that session.
      *
      * @param nonceHigh the high half of the nonce
      * @param nonceLow the low half of the nonce
@@ -48,8 +48,8 @@ public sealed interface LogEntry {
     }
 
     /**
-     * A new membership, which takes effect from a later instance on (rule M1). It is the only entry of its batch, so that builds which
-     * do not know this kind of entry still deliver the same values.
+     * A new membership, which takes effect from a later instance on (rule M1). It is the only entry of its batch, so
+     * that builds which do not know this kind of entry still deliver the same values.
      *
      * @param distance how many instances after this entry the membership takes effect. The distance must be at least
      *     the number of instances that a leader may have undecided. It is {@link Memberships#ALPHA}, or less in tests
@@ -58,8 +58,8 @@ public sealed interface LogEntry {
     record Members(int distance, Membership next) implements LogEntry {
 
         /**
-         * Returns the memberships that hold once this entry is decided in {@code instance}. All lower instances must be decided and
-         * already reflected in {@code before}.
+         * Returns the memberships that hold once this entry is decided in {@code instance}. All lower instances must be
+         * decided and already reflected in {@code before}.
          */
         public Memberships after(Memberships before, long instance) {
             return before.decided(next, distance, instance);
@@ -119,7 +119,8 @@ public sealed interface LogEntry {
             if (last < 0 || batch.at(last) != EntryLayout.KIND_TIMESTAMP || batch.intAt(last + 1) != Long.BYTES) {
                 return NONE;
             }
-            // A value may happen to end in bytes that look like a timestamp, so check that an entry really begins there.
+            // A value may happen to end in bytes that look like a timestamp, so check that an entry really begins
+            // there.
             long at = 0;
             while (at < last) {
                 at += EntryLayout.HEADER_BYTES + Integer.toUnsignedLong(batch.intAt((int) at + 1));
@@ -131,7 +132,8 @@ public sealed interface LogEntry {
     }
 
     /**
-     * One value of a session, with an idempotency key. If learners already remember the key, the value is not delivered.
+     * One value of a session, with an idempotency key. If learners already remember the key, the value is not
+     * delivered.
      *
      * @param key the key, 1 to {@link io.synod.protocol.ProtocolLimits#KEY_BYTES_MAX} bytes
      * @param value a well-formed block that holds the one value

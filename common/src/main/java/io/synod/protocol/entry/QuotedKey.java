@@ -14,7 +14,9 @@ public final class QuotedKey {
 
     private QuotedKey() {}
 
-    /** Returns the form in which an entry stores a key that came in quotes. The argument is the key without its quotes. */
+    /**
+     * Returns the form in which an entry stores a key that came in quotes. The argument is the key without its quotes.
+     */
     public static Bytes mark(Bytes key) {
         return join(new byte[] {MARK}, key, new byte[0]);
     }

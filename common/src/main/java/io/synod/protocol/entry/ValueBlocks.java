@@ -5,8 +5,8 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * Reads and slices blocks of values. The body of a block holds each value as a 32-bit length followed by its bytes. Slices share the
- * block's array.
+ * Reads and slices blocks of values. The body of a block holds each value as a 32-bit length followed by its bytes.
+ * Slices share the block's array.
  *
  * <p>Check a block with {@link #longest} first, because the other methods assume that the lengths of its values add up
  * to the length of its body.
@@ -60,7 +60,10 @@ public final class ValueBlocks {
         return count;
     }
 
-    /** Returns the values of a block from index {@code from} (inclusive) to index {@code to} (exclusive), counted from 0. */
+    /**
+     * Returns the values of a block from index {@code from} (inclusive) to index {@code to} (exclusive), counted from
+     * 0.
+     */
     public static LogEntry.Values cut(LogEntry.Values block, int from, int to) {
         if (from == 0 && to == block.count()) {
             return block;

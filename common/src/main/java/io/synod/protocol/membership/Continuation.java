@@ -57,7 +57,10 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
                 comma < 0 ? null : parse(text.substring(comma + 1)));
     }
 
-    /** Returns whether {@code former} has ended, which means that the new log continues it, directly or through other logs. */
+    /**
+     * Returns whether {@code former} has ended, which means that the new log continues it, directly or through other
+     * logs.
+     */
     public boolean ends(LogId former) {
         return lastOf(former) > 0;
     }

@@ -6,8 +6,8 @@ import io.synod.protocol.StorageId;
  * One acceptor, proposer or learner of a membership.
  *
  * @param id the member's id, 0 to {@link Membership#ID_MAX}
- * @param storageId for an acceptor, the store that votes under this id; {@link StorageId#UNKNOWN} for other roles, and before the log
- *     is formed
+ * @param storageId for an acceptor, the store that votes under this id; {@link StorageId#UNKNOWN} for other roles, and
+ *     before the log is formed
  * @param address the UDP address as {@code host:port}, not resolved; empty if each node takes the address from its own
  *     configuration
  * @param http a learner's HTTP address as {@code host:port}; empty for other roles, or if each node takes the address

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The members of the cluster and the sizes of their quorums. Membership 0 is a node's own configuration, and no acceptor votes under
- * it. Forming the log creates membership 1, which adds the acceptors' storage ids.
+ * The members of the cluster and the sizes of their quorums. Membership 0 is a node's own configuration, and no
+ * acceptor votes under it. Forming the log creates membership 1, which adds the acceptors' storage ids.
  *
  * @param number the number of this membership in its log; each change of members adds one
  * @param level the protocol level that the members speak ({@code docs/wire-format.md})
@@ -59,8 +59,8 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns membership 1, with which a log is formed. It has the configured members and the given storage ids, which are indexed by
-     * acceptor id.
+     * Returns membership 1, with which a log is formed. It has the configured members and the given storage ids, which
+     * are indexed by acceptor id.
      */
     public Membership formed(List<StorageId> storageIds) {
         List<Member> formed = new ArrayList<>(acceptors.size());
@@ -103,8 +103,8 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns the UDP address of a node. It is empty if the node is not a member, or if each node takes the address from its own
-     * configuration.
+     * Returns the UDP address of a node. It is empty if the node is not a member, or if each node takes the address
+     * from its own configuration.
      */
     public String addressOf(NodeId node) {
         List<Member> role = switch (node.type()) {
@@ -141,8 +141,8 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns the trim quorum for a new number of learners. A majority stays a majority. Any other quorum keeps its size, but is
-     * capped at the number of learners.
+     * Returns the trim quorum for a new number of learners. A majority stays a majority. Any other quorum keeps its
+     * size, but is capped at the number of learners.
      */
     static int trimQuorum(int before, int learnersBefore, int learners) {
         return before == learnersBefore / 2 + 1 ? learners / 2 + 1 : Math.min(before, learners);

@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes memberships. Messages, log entries and stores all use this format, which {@code docs/wire-format.md} specifies.
- * All integers are big-endian.
+ * Encodes and decodes memberships. Messages, log entries and stores all use this format, which
+ * {@code docs/wire-format.md} specifies. All integers are big-endian.
  */
 public final class MembershipBytes {
 

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param put the nodes to add, or to move to another address. An acceptor that lost its store is listed here with its
  *     present address
  * @param removed the nodes to remove
- * @param phase1 the new size of a phase-1 quorum. If null, majorities stay majorities, and any other quorum keeps its size
+ * @param phase1 the new size of a phase-1 quorum. If null, majorities stay majorities, and any other quorum keeps its
+ *     size
  * @param phase2 the new size of a phase-2 quorum; null has the same meaning as for {@code phase1}
  * @param level the new protocol level; null to keep the present level
  */
@@ -62,7 +63,9 @@ public record MembershipChange(
             this.passing = passing;
         }
 
-        /** Returns whether the refusal is temporary, so that the change may succeed shortly without any intervention. */
+        /**
+         * Returns whether the refusal is temporary, so that the change may succeed shortly without any intervention.
+         */
         public boolean isPassing() {
             return passing;
         }

@@ -13,9 +13,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two memberships of a log that are still needed: the newest, and the previous one, which governs the instances below the start of
- * the newest. A node that knows all decisions up to an instance also knows the membership that governs {@link #ALPHA} instances later
- * (Lamport, <em>Paxos Made Simple</em>, section 3).
+ * The two memberships of a log that are still needed: the newest, and the previous one, which governs the instances
+ * below the start of the newest. A node that knows all decisions up to an instance also knows the membership that
+ * governs {@link #ALPHA} instances later (Lamport, <em>Paxos Made Simple</em>, section 3).
  *
  * @param logId the log; unknown until the node has learned of one
  * @param continues the former log that this log continues after the loss of a quorum; unknown if there is none
@@ -56,8 +56,8 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns the last instance that was taken over from the former log. Returns 0 if this log continues no other log, or if the
-     * newest membership is not membership 1.
+     * Returns the last instance that was taken over from the former log. Returns 0 if this log continues no other log,
+     * or if the newest membership is not membership 1.
      */
     public long takenOver() {
         return continues.isKnown() && newest.number() == 1 ? start - 1 : 0;
@@ -74,7 +74,9 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
         return configured(other, configured);
     }
 
-    /** Returns these memberships with the node's own proposers and learners, as described at {@link Membership#withOwn}. */
+    /**
+     * Returns these memberships with the node's own proposers and learners, as described at {@link Membership#withOwn}.
+     */
     public Memberships withOwn(ClusterLayout own) {
         return number() != 1 ? this
                 : new Memberships(logId, continues, newest.withOwn(own), start, previous, previousStart);
@@ -92,8 +94,8 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns the learners of both memberships, each id once and the present learners first. Removed learners are included because
-     * they still serve their log to learners that catch up (rule M22).
+     * Returns the learners of both memberships, each id once and the present learners first. Removed learners are
+     * included because they still serve their log to learners that catch up (rule M22).
      */
     public List<Member> learners() {
         List<Member> learners = new ArrayList<>(newest.learners());

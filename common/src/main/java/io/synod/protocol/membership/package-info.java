@@ -1,4 +1,7 @@
-/** The members of the cluster, the instance from which each membership applies, and the quorum sizes. All types are plain values. */
+/**
+ * The members of the cluster, the instance from which each membership applies, and the quorum sizes. All types are
+ * plain values.
+ */
 @NullMarked
 package io.synod.protocol.membership;
 

@@ -5,7 +5,8 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 
 /**
- * The status that an acceptor sends in each heartbeat interval to all proposers, configured learners and registered clients.
+ * The status that an acceptor sends in each heartbeat interval to all proposers, configured learners and registered
+ * clients.
  *
  * @param storageId the acceptor's storage id
  * @param logId the log that the acceptor belongs to, or {@link LogId#UNKNOWN}

@@ -1,8 +1,8 @@
 package io.synod.protocol.message;
 
 /**
- * Leader to the proposer that forwarded a submit: the submit was refused. The proposer passes the refusal on to the client as
- * {@link SubmitRefused}.
+ * Leader to the proposer that forwarded a submit: the submit was refused. The proposer passes the refusal on to the
+ * client as {@link SubmitRefused}.
  *
  * @param client the incarnation of the client
  * @param attempt the client's number for the refused submit

@@ -14,7 +14,8 @@ import java.util.List;
  * @param from the first instance the page covers
  * @param through the last instance the page covers; {@link #NOTHING_ABOVE} on the last page
  * @param entries the accepted batches with their ballots, by rising instance
- * @param trimPoint the acceptor's trim point. Instances at or below it are decided and dropped, and must not be taken as empty
+ * @param trimPoint the acceptor's trim point. Instances at or below it are decided and dropped, and must not be taken
+ *     as empty
  * @param watermark the instance up to which the acceptor has heard that all instances are decided
  * @param logId the log the acceptor belongs to
  * @param storageId the acceptor's own storage id

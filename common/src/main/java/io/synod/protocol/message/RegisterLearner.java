@@ -11,7 +11,8 @@ import io.synod.protocol.LogId;
  *     not begin to vote if a learner has delivered instances of a different log
  * @param delivered the last instance the learner delivered
  * @param values whether this acceptor is to send values; otherwise it sends only votes
- * @param envelopes whether the acceptor may send {@linkplain io.synod.protocol.entry.Envelopes envelopes} instead of values
+ * @param envelopes whether the acceptor may send {@linkplain io.synod.protocol.entry.Envelopes envelopes} instead of
+ *     values
  */
 public record RegisterLearner(LogId logId, long delivered, boolean values, boolean envelopes)
         implements AcceptorMessage {

@@ -1,13 +1,14 @@
 package io.synod.protocol.message;
 
 /**
- * Learner to acceptor: send your votes for the instances {@code first} to {@code last} again. The answer is bounded in size, so the
- * learner asks again from where the answer ended.
+ * Learner to acceptor: send your votes for the instances {@code first} to {@code last} again. The answer is bounded in
+ * size, so the learner asks again from where the answer ended.
  *
  * @param first the first instance
  * @param last the last instance, at or above {@code first}
  * @param values whether the learner wants the values too, or only the votes
- * @param envelopes whether the acceptor may send {@linkplain io.synod.protocol.entry.Envelopes envelopes} instead of values
+ * @param envelopes whether the acceptor may send {@linkplain io.synod.protocol.entry.Envelopes envelopes} instead of
+ *     values
  */
 public record ResendRequest(long first, long last, boolean values, boolean envelopes) implements AcceptorMessage {
 

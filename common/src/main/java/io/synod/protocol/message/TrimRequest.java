@@ -10,8 +10,8 @@ import java.util.List;
  * @param logId the log that is to be trimmed
  * @param instance the highest instance to trim; 0 only asks for the acceptor's trim state
  * @param excluded the ids of learners that the acceptor is not to wait for
- * @param goneNanos how long an excluded learner must have been silent. An acceptor that heard the learner more recently still waits
- *     for it
+ * @param goneNanos how long an excluded learner must have been silent. An acceptor that heard the learner more recently
+ *     still waits for it
  */
 public record TrimRequest(LogId logId, long instance, List<Integer> excluded, long goneNanos)
         implements AcceptorMessage {

@@ -14,8 +14,8 @@ import javax.crypto.spec.GCMParameterSpec;
  * of 2^23 sequence numbers that share a key. Everything after the header is encrypted. The tag covers the encrypted
  * bytes, the header and the identity of the receiver, so no other node can open the datagram. Not thread-safe.
  *
- * <p>The nonce is the datagram's sequence number. A random 96-bit nonce would not be safe, because two nonces might collide within
- * 2^32 datagrams, which is half a day at 100,000 datagrams a second (NIST SP 800-38D, section 8.3).
+ * <p>The nonce is the datagram's sequence number. A random 96-bit nonce would not be safe, because two nonces might
+ * collide within 2^32 datagrams, which is half a day at 100,000 datagrams a second (NIST SP 800-38D, section 8.3).
  */
 public final class DatagramCipher {
 
@@ -59,10 +59,10 @@ public final class DatagramCipher {
     }
 
     /**
-     * Returns whether this cipher was derived from the given key object, for the epoch of the given sequence number. An equal key that
-     * was read from its file again does not count.
+     * Returns whether this cipher was derived from the given key object, for the epoch of the given sequence number. An
+     * equal key that was read from its file again does not count.
      */
-    @SuppressWarnings("ReferenceEquality") // identity is cheap to compare; a reloaded key only costs one more derivation
+    @SuppressWarnings("ReferenceEquality") // comparing identity is cheap; a reloaded key only costs one derivation
     public boolean isOf(SealKey sealKey, long sequence) {
         return origin == sealKey && isOf(sequence);
     }
@@ -125,9 +125,9 @@ public final class DatagramCipher {
     }
 
     /**
-     * Returns the bytes that identify a receiver in the authenticated data: its type and id, or a client's incarnation. A client's
-     * random incarnation may equal the bytes of a configured node. That is harmless, because datagrams to and from clients are sealed
-     * with different keys.
+     * Returns the bytes that identify a receiver in the authenticated data: its type and id, or a client's incarnation.
+     * A client's random incarnation may equal the bytes of a configured node. That is harmless, because datagrams to
+     * and from clients are sealed with different keys.
      */
     public static byte[] receiverBytes(NodeId receiver) {
         return ByteBuffer.allocate(RECEIVER_BYTES)

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a node. The node seals with the first key, and accepts datagrams that are sealed with any of the keys. A ring has one
- * key, or two while keys are rotated. All keys have the same scope.
+ * The keys of a node. The node seals with the first key, and accepts datagrams that are sealed with any of the keys. A
+ * ring has one key, or two while keys are rotated. All keys have the same scope.
  *
  * <p>In the text of a ring, keys are separated by line breaks or commas, and a {@code #} begins a comment.
  *
@@ -40,8 +40,8 @@ public record KeyRing(List<SealKey> keys) {
     /**
      * Parses a key ring from its text.
      *
-     * @throws IllegalArgumentException with a message that says what is wrong, in which line, and what is allowed. The message never
-     *     contains a secret
+     * @throws IllegalArgumentException with a message that says what is wrong, in which line, and what is allowed. The
+     *     message never contains a secret
      */
     public static KeyRing parse(String text) {
         List<SealKey> keys = new ArrayList<>();

@@ -48,8 +48,8 @@ public final class SealKey {
     /**
      * Parses a key from its text, {@code ID SCOPE SECRET}.
      *
-     * @throws IllegalArgumentException with a message that says what is wrong and what is allowed. The message never contains the
-     *     secret
+     * @throws IllegalArgumentException with a message that says what is wrong and what is allowed. The message never
+     *     contains the secret
      */
     public static SealKey parse(String text) {
         String[] words = text.strip().split("\\s+");

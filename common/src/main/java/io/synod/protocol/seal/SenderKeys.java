@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * which is a range of 2^23 sequence numbers. The incarnation is an input of the derivation, and each incarnation
  * numbers its datagrams. So no nonce is used twice under one key, even after a restart.
  *
- * <p>There are two families of keys. The keys for datagrams between the cluster's nodes can be derived only from a cluster key. The
- * keys for datagrams to and from clients can also be derived from the client key. Not thread-safe.
+ * <p>There are two families of keys. The keys for datagrams between the cluster's nodes can be derived only from a
+ * cluster key. The keys for datagrams to and from clients can also be derived from the client key. Not thread-safe.
  */
 public final class SenderKeys {
 
@@ -39,7 +39,8 @@ public final class SenderKeys {
     }
 
     /**
-     * Returns the cipher for the datagrams that one incarnation of a sender sends to receivers of one type during one epoch.
+     * Returns the cipher for the datagrams that one incarnation of a sender sends to receivers of one type during one
+     * epoch.
      *
      * @param id the sender's configured id; 0 for a client
      * @param sequence the sequence number of any datagram of the epoch
@@ -75,8 +76,9 @@ public final class SenderKeys {
     }
 
     /**
-     * Runs the expand step of HKDF. The extract step is not needed, because each secret is random or was expanded from a random secret
-     * (RFC 5869, section 3.3). A key is as long as the hash, so it is just the first block of the expansion (section 2.3).
+     * Runs the expand step of HKDF. The extract step is not needed, because each secret is random or was expanded from
+     * a random secret (RFC 5869, section 3.3). A key is as long as the hash, so it is just the first block of the
+     * expansion (section 2.3).
      */
     private static byte[] expand(Mac hmac, byte[] secret, byte[] info) {
         try {

@@ -11,7 +11,8 @@ import java.util.List;
  * value that was delivered before the learner was asked to check.
  *
  * @param conditions one finding for each condition, in the order of the conditions
- * @param consumers for each move, the present position of its consumer; {@link Place#NOWHERE} if the consumer does not exist
+ * @param consumers for each move, the present position of its consumer; {@link Place#NOWHERE} if the consumer does not
+ *     exist
  * @param consumerCount how many consumers the log has
  */
 public record AppendFindings(LogId log, List<Finding> conditions, List<Place> consumers, int consumerCount) {

@@ -125,14 +125,17 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
     }
 
     /**
-     * Returns the digest that distinguishes this append from another append with the same key. The digest leaves the conditions out
-     * (rule T4).
+     * Returns the digest that distinguishes this append from another append with the same key. The digest leaves the
+     * conditions out (rule T4).
      */
     public Digest identity() {
         return hasKey ? Digest.of(withConditions(List.of()).toBytes()) : Digest.NONE;
     }
 
-    /** Reads an append. Returns null if the bytes are not an append, in which case they count as a plain value. It never throws. */
+    /**
+     * Reads an append. Returns null if the bytes are not an append, in which case they count as a plain value. It never
+     * throws.
+     */
     public static @Nullable AtomicAppend read(Bytes value) {
         if (LabeledValue.kindOf(value) != LabeledValue.KIND_APPEND) {
             return null;

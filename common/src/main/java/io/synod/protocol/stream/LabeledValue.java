@@ -9,13 +9,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value with streams or headers, in the form in which the log stores it. Bytes that do not fit the following layout are a plain
- * value.
+ * A value with streams or headers, in the form in which the log stores it. Bytes that do not fit the following layout
+ * are a plain value.
  *
  * <ol>
  *   <li>a mark (7 bytes) and a kind (1 byte);
  *   <li>the number of streams (1 byte), then each stream as a length (1 byte) and a name;
- *   <li>the total length of the headers (2 bytes), then each header as a length (1 byte), a name, a length (2 bytes) and a text;
+ *   <li>the total length of the headers (2 bytes), then each header as a length (1 byte), a name, a length (2 bytes)
+ *       and a text;
  *   <li>the application's value.
  * </ol>
  *

@@ -29,8 +29,8 @@ public record Labels(List<String> streams, Map<String, String> headers) {
     }
 
     /**
-     * Returns a value with these labels attached, in the form in which it is submitted. If there are no labels, the value is returned
-     * unchanged, unless it happens to begin with the mark of a labeled value.
+     * Returns a value with these labels attached, in the form in which it is submitted. If there are no labels, the
+     * value is returned unchanged, unless it happens to begin with the mark of a labeled value.
      *
      * @throws IllegalArgumentException if the labels exceed a limit. The exception's message names the limit
      */

@@ -2,7 +2,9 @@ package io.synod.protocol.stream;
 
 import io.synod.protocol.Bytes;
 
-/** The bounds of names, headers and appends. Each check throws an {@link IllegalArgumentException} that names the bound. */
+/**
+ * The bounds of names, headers and appends. Each check throws an {@link IllegalArgumentException} that names the bound.
+ */
 public final class StreamLimits {
 
     /** The longest name of a stream, a consumer or a header, in bytes of UTF-8. */
@@ -21,8 +23,8 @@ public final class StreamLimits {
     public static final int CONSUMERS_MAX = 4_096;
 
     /**
-     * The most streams whose last position learners remember. If the log's limit on idempotency keys is lower, that limit applies
-     * instead (rule T5).
+     * The most streams whose last position learners remember. If the log's limit on idempotency keys is lower, that
+     * limit applies instead (rule T5).
      */
     public static final int REMEMBERED_STREAMS = 262_144;
 
@@ -60,7 +62,10 @@ public final class StreamLimits {
         return bytes;
     }
 
-    /** Returns whether a text can be encoded in UTF-8 and, unless {@code allowsControls} is set, has no control characters. */
+    /**
+     * Returns whether a text can be encoded in UTF-8 and, unless {@code allowsControls} is set, has no control
+     * characters.
+     */
     static boolean isText(String text, boolean allowsControls) {
         for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
             int point = text.codePointAt(i);
