@@ -25,8 +25,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client node in this process. It consists of a socket at a port that the system chooses, a node, and the node's loop. Closing it
- * lets the role send its last messages, and then closes the socket. Thread-safe.
+ * A client node in this process. It consists of a socket at a port that the system chooses, a node, and the node's
+ * loop. Closing the client node lets its role send its last messages, and then closes the socket. Thread-safe.
  */
 public final class ClientNode implements AutoCloseable {
 
@@ -56,7 +56,7 @@ public final class ClientNode implements AutoCloseable {
     }
 
     /**
-     * Makes a node and starts it, for a caller whose sink does not need the loop.
+     * Creates a node and starts it at once. Use this method if {@code outputs} does not need the node's loop.
      *
      * @param outputs takes the role's outputs, on the loop's thread
      * @throws IOException if no UDP socket can be opened
@@ -68,7 +68,10 @@ public final class ClientNode implements AutoCloseable {
         return node;
     }
 
-    /** Creates a node that does not run yet, so that the caller can set up whatever needs the loop before the first output arrives. */
+    /**
+     * Creates a node that does not run yet. The caller can then connect its own code to the node's loop before the
+     * first output arrives.
+     */
     public static ClientNode of(ClusterFile cluster, Role role) {
         UdpSettings udp = UdpSettings.of(new InetSocketAddress(IpLiterals.parse(cluster.bindAddress()), 0))
                 .withOffload(cluster.offloads(), cluster.datagramBytesMax());
@@ -83,7 +86,7 @@ public final class ClientNode implements AutoCloseable {
                 cluster.layout(), datagramBytesMax).withLevels(SpokenLevels.ofThisProcess());
     }
 
-    /** Returns a socket for a client, which is not open yet. */
+    /** Returns a client's UDP transport, which is not open yet. */
     public static Transport socket(UdpSettings udp, ClusterAddresses cluster) {
         return new UdpTransport(new UdpEndpoint(udp),
                 new PeerDirectory(cluster.addresses(), NameResolver.system(), (peer, before) -> {}));

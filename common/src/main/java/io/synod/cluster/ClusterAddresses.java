@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the cluster's name
  * @param layout which nodes the cluster has for each role
- * @param addresses the address of each configured node, acceptors first, by id
+ * @param addresses the address of each configured node, with acceptors first and in the order of the ids
  */
 public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, PeerAddress> addresses) {
 
@@ -93,7 +93,7 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
         };
     }
 
-    /** Returns whether the nodes of a type are listed or counted. */
+    /** Returns whether the configuration gives a list or a count for the nodes of a type. */
     static boolean isSet(PropertyValues cluster, NodeType type) {
         return !isNobody(cluster, type);
     }
@@ -167,7 +167,7 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
      * Returns the quorums of the acceptors.
      *
      * @param phase1 how many acceptors make a phase-1 quorum; null for a majority
-     * @param phase2 how many make a phase-2 quorum; null for a majority
+     * @param phase2 how many acceptors make a phase-2 quorum; null for a majority
      * @throws ConfigurationException naming the property that is wrong
      */
     public Quorums quorums(@Nullable Integer phase1, @Nullable Integer phase2) {
@@ -193,7 +193,8 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
     /**
      * Returns how many learners must hold an instance before a nearly full acceptor trims it.
      *
-     * @param size the configured number. If it is null, the result is {@code trim} if that is set, and otherwise one
+     * @param size the configured number; null for the default. The default is {@code trim}, or 1 if {@code trim} is
+     *     null too
      * @param trim the size of the trim quorum; null for a majority
      */
     public int trimMin(@Nullable Integer size, @Nullable Integer trim) {
@@ -230,9 +231,9 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
     }
 
     /**
-     * Returns the number that identifies the cluster in every datagram. It is a hash of only the cluster's name and of whether the
-     * cluster consists of replicas, so no change of members alters it. The hash is the first 8 bytes of a SHA-256, whose input
-     * {@code docs/wire-format.md} specifies.
+     * Returns the number that identifies the cluster in every datagram. It is a hash of only the cluster's name and of
+     * whether the cluster consists of replicas, so no change of members alters the number. The number is the first 8
+     * bytes of a SHA-256. {@code docs/wire-format.md} specifies the input.
      */
     public long clusterId() {
         byte[] text = name.getBytes(StandardCharsets.UTF_8);

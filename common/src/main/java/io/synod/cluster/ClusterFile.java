@@ -37,20 +37,21 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The description of a cluster that commands and applications use to reach it. The file is written by {@code synod up} or by
- * hand, as properties or YAML. It holds the {@code paxos.} properties of the cluster's services, and may also hold these:
+ * The file that tells commands and applications how to reach a cluster. The file is written by {@code synod up} or by
+ * hand, as properties or YAML. It holds the {@code paxos.} properties of the cluster's services, and may also hold
+ * these properties:
  *
  * <pre>
  *   synod.http.learner-0=127.0.0.1:8800   where a node answers HTTP; by default 1,000 above its UDP port
  *   synod.trimmer=0                       the learner that is asked to trim; learner 0 by default, -1 for none
  *   paxos.security.key-file=client.keys   the file with the keys that this cluster's clients seal with
  *   synod.token-file=ops.token            the file with the token for HTTP calls to services
- *   synod.ca-file=ca.pem                  the file with the certificates to trust; if set, services are called over HTTPS
+ *   synod.ca-file=ca.pem                  the file with the certificates to trust; if set, calls use HTTPS
  * </pre>
  *
- * Relative paths are resolved against the directory of the cluster file.
- * Keys may also come from the environment, as for a service ({@code PAXOS_SECURITY_KEYFILE}, {@code PAXOS_SECURITY_KEYS}).
- * Without a file, the cluster has the default size and uses the default ports of this host.
+ * Relative paths are resolved against the directory of the cluster file. Keys may also come from the environment, as
+ * for a service ({@code PAXOS_SECURITY_KEYFILE}, {@code PAXOS_SECURITY_KEYS}). Without a file, the cluster has the
+ * default size and uses the default ports of this host.
  */
 public final class ClusterFile {
 
@@ -84,7 +85,8 @@ public final class ClusterFile {
         this.addresses = ClusterAddresses.of(values);
         this.quorums = addresses.quorums(values.find(QUORUM_PHASE1), values.find(QUORUM_PHASE2));
         this.timing = ClusterTiming.of(values);
-        // Only services can fill in a placeholder. A client ignores such a continuation, because it learns it from the new log.
+        // Only services can fill in a ${...} placeholder. If paxos.cluster.continues has a placeholder, a client
+        // ignores the property, because the new log tells the client which log it continues.
         boolean filledIn = values.named(CONTINUES.name()).stream().anyMatch(Setting::hasPlaceholder);
         this.continuation = filledIn ? null : continuation(values);
         values.named(HTTP).forEach(setting -> http.put(PropertyNames.uniform(setting.name()), httpAddress(setting)));
@@ -98,17 +100,19 @@ public final class ClusterFile {
     /**
      * Reads a file.
      *
-     * @throws ConfigurationException in one line with the name of the file, if it cannot be read or does not describe a cluster
+     * @throws ConfigurationException if the file cannot be read or does not describe a cluster. The message is one line
+     *     that names the file
      */
     public static ClusterFile read(Path path) {
         return read(path, Map.of());
     }
 
     /**
-     * Reads a file like {@link #read(Path)}, with properties that override those of the file. A relative path in the overrides is
-     * resolved against the file's directory.
+     * Reads a file like {@link #read(Path)}, with properties that override those of the file. A relative path in the
+     * overrides is resolved against the file's directory.
      *
-     * @throws ConfigurationException in one line with the name of the file, if the file and the overrides do not describe a cluster
+     * @throws ConfigurationException if the file and the overrides do not describe a cluster. The message is one line
+     *     that names the file
      */
     public static ClusterFile read(Path path, Map<String, String> overrides) {
         try {
@@ -136,9 +140,9 @@ public final class ClusterFile {
     }
 
     /**
-     * Reads properties; files that they name are looked for in the current directory.
+     * Reads a cluster from properties. Relative paths in them are resolved against the current directory.
      *
-     * @throws ConfigurationException if they do not describe a cluster
+     * @throws ConfigurationException if the properties do not describe a cluster
      */
     public static ClusterFile of(Map<String, String> properties) {
         List<Setting> settings = new ArrayList<>();
@@ -196,13 +200,13 @@ public final class ClusterFile {
         return values;
     }
 
-    /** Returns a whole number; null if it is not set. */
+    /** Returns the value of a property as a whole number; null if the property is not set. */
     public @Nullable Integer number(String name) {
         String text = property(name);
         return text == null || text.isBlank() ? null : ValueType.Whole.ANY.parse(name, text);
     }
 
-    /** Returns a time; null if it is not set. */
+    /** Returns the value of a property as a duration; null if the property is not set. */
     public @Nullable Duration time(String name) {
         String text = property(name);
         return text == null || text.isBlank() ? null : new ValueType.Time(true).parse(name, text);
@@ -217,12 +221,12 @@ public final class ClusterFile {
         }
     }
 
-    /** Who belongs to the cluster, and the UDP address of each. */
+    /** The nodes of the cluster, and the UDP address of each node. */
     public ClusterAddresses addresses() {
         return addresses;
     }
 
-    /** Returns the nodes that the file itself names, without those that are only there by default. */
+    /** Returns the nodes that the file itself names, and omits the nodes that exist only by default. */
     public List<NodeId> namedNodes() {
         boolean hasHost = values.find(PaxosProperties.HOST) != null;
         return addresses.addresses().keySet().stream()
@@ -236,7 +240,7 @@ public final class ClusterFile {
         return http.get(PropertyNames.uniform(HTTP + NodeType.CLIENT.label() + "-" + id));
     }
 
-    /** Where a node answers HTTP. */
+    /** Returns the HTTP address of a node. */
     public PeerAddress http(NodeId node) {
         PeerAddress set = http.get(PropertyNames.uniform(HTTP + node));
         PeerAddress udp = addresses.addresses().get(node);
@@ -249,14 +253,14 @@ public final class ClusterFile {
         return new PeerAddress(udp.host(), udp.port() + NodeType.HTTP_ABOVE_UDP);
     }
 
-    /** Where the learners answer HTTP, by their ids. */
+    /** Returns the HTTP addresses of the learners, in the order of their ids. */
     public List<PeerAddress> learnerAddresses() {
         return addresses.layout().learnerNodes().stream().map(this::http).toList();
     }
 
     /**
-     * Returns the same cluster with other members. A member whose UDP address is unchanged keeps the addresses that this file gives
-     * it.
+     * Returns the same cluster with other members. A member whose UDP address is unchanged keeps the addresses that
+     * this file gives it.
      */
     public ClusterFile withMembers(Membership members) {
         return members.number() <= 1 ? this : new ClusterFile(MemberSettings.replace(settings, this, members), folder);
@@ -273,12 +277,12 @@ public final class ClusterFile {
         return quorums;
     }
 
-    /** The times that services and clients agree on. */
+    /** The intervals and timeouts that services and clients must agree on. */
     public ClusterTiming timing() {
         return timing;
     }
 
-    /** What the cluster's log takes over from former logs; null if it takes over nothing. */
+    /** The former logs that the cluster's log continues; null if there are none. */
     public @Nullable Continuation continuation() {
         return continuation;
     }
@@ -311,8 +315,8 @@ public final class ClusterFile {
     }
 
     /**
-     * Returns the size of the largest value that a client sends, in bytes. If the file has a limit below the default, or a limit that
-     * only services can read, the client leaves it to the proposers to enforce that limit.
+     * Returns the size of the largest value that a client sends, in bytes. If the file's limit is below the default, or
+     * is a placeholder that only services can fill in, the proposers enforce that limit and the client does not.
      */
     private int valueBytesMax() {
         try {
@@ -323,8 +327,8 @@ public final class ClusterFile {
     }
 
     /**
-     * Returns the size of the largest datagram to send. If none is configured, it follows from the MTU of the interfaces that a
-     * client's socket is bound to.
+     * Returns the size of the largest datagram to send. If no size is configured, the size follows from the MTU of the
+     * interfaces that a client's socket is bound to.
      */
     public int datagramBytesMax() {
         Integer set = values.find(DATAGRAM_BYTES_MAX);
@@ -333,7 +337,7 @@ public final class ClusterFile {
                 : set;
     }
 
-    /** Whether many datagrams are to be sent and received in one system call, where the system can. */
+    /** Whether many datagrams are to be sent and received in one system call, if the operating system supports that. */
     public boolean offloads() {
         return values.get(OFFLOAD);
     }
@@ -344,11 +348,11 @@ public final class ClusterFile {
     }
 
     /**
-     * Returns the numeric address to bind a client's socket to. It supports the IP version, or both versions, that the nodes'
-     * addresses use.
+     * Returns the numeric address to bind a client's socket to. A socket at that address can reach all nodes, whether
+     * they use IPv4, IPv6 or both.
      *
-     * @throws ConfigurationException if other hosts can reach that address, no keys are configured, and plain text is not explicitly
-     *     allowed
+     * @throws ConfigurationException if other hosts can reach that address, no keys are configured, and plain text is
+     *     not explicitly allowed
      */
     public String bindAddress() {
         boolean ipv6 = hasIpv6();
@@ -385,8 +389,9 @@ public final class ClusterFile {
     }
 
     /**
-     * Returns the means to call the cluster's services over HTTP. The files with the token and the certificates are those that the
-     * environment names ({@link ServiceCalls#TOKEN_FILE}, {@link ServiceCalls#CA_FILE}), or else those that the cluster file names.
+     * Returns the object that calls the cluster's services over HTTP. The environment may name the token file and the
+     * certificate file ({@link ServiceCalls#TOKEN_FILE}, {@link ServiceCalls#CA_FILE}). Otherwise the cluster file
+     * names them.
      *
      * @param token a token file that overrides both the environment and the cluster file; null for none
      * @throws ConfigurationException if a file that is named cannot be used

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The times that services and clients of a cluster must agree on, {@code paxos.timing.*}.
+ * The intervals and timeouts under {@code paxos.timing}, which the services and clients of a cluster must agree on.
  *
  * @param heartbeatInterval how often a leader sends a heartbeat and an acceptor sends a beacon
  * @param leaderTimeout how long a leader may be silent before another leader is elected
@@ -22,7 +22,8 @@ public record ClusterTiming(Duration heartbeatInterval, Duration leaderTimeout, 
     public static final ClusterTiming USUAL = of(new PropertyValues(List.of(), false));
 
     /**
-     * The prefix of the environment variables that set a cluster's times. They apply when the cluster file is written, and not later.
+     * The prefix of the environment variables that set a cluster's times. The variables apply when the cluster file is
+     * written, and not later.
      */
     public static final String ENVIRONMENT = "PAXOS_TIMING_";
 
@@ -44,9 +45,9 @@ public record ClusterTiming(Duration heartbeatInterval, Duration leaderTimeout, 
     }
 
     /**
-     * The times that services started from this environment would have.
+     * Returns the times that a service would use if it were started with these environment variables.
      *
-     * @throws ConfigurationException naming the property of a variable whose value is not a time
+     * @throws ConfigurationException if a variable's value is not a time. The message names the corresponding property
      */
     public static ClusterTiming ofEnvironment(Map<String, String> variables) {
         List<Setting> settings = new ArrayList<>();

@@ -3,7 +3,10 @@ package io.synod.cluster;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown for a configuration that cannot be used. The message is one line that names the property, its value, and what is allowed. */
+/**
+ * Thrown for a configuration that cannot be used. The message is one line that names the property, its value, and what
+ * is allowed.
+ */
 public final class ConfigurationException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -14,7 +17,7 @@ public final class ConfigurationException extends RuntimeException {
      * Creates the exception for a wrong or missing value.
      *
      * @param property the property's name, such as {@code paxos.id}
-     * @param value the value that is wrong; null for one that is missing
+     * @param value the value that is wrong; null if the value is missing
      * @param wanted what the value must be, or what to do
      */
     public ConfigurationException(String property, @Nullable Object value, String wanted) {
@@ -32,8 +35,8 @@ public final class ConfigurationException extends RuntimeException {
     }
 
     /**
-     * Returns the exception for a text that cannot be read, which says where and why. It does not quote the text, which may be a
-     * secret.
+     * Returns the exception for a text that cannot be read. The message says where and why, but does not quote the
+     * text, because the text may be a secret.
      */
     public static ConfigurationException unreadable(String where, String why) {
         return new ConfigurationException(where, where + ": " + why);

@@ -2,7 +2,7 @@ package io.synod.cluster;
 
 import java.util.Locale;
 
-/** What a bearer token allows over HTTP. Each role may also do what those before it may. */
+/** The rights that a bearer token grants over HTTP. Each role includes the rights of the roles listed before it. */
 public enum HttpRole {
     /** May read the log, checkpoints, and the status of services. */
     READER,
@@ -11,7 +11,7 @@ public enum HttpRole {
     /** May do everything, such as trim, make acceptors rejoin, store checkpoints and set log levels. */
     OPERATOR;
 
-    /** Returns whether this role may do what another may. */
+    /** Returns whether this role has all the rights of the other role. */
     public boolean includes(HttpRole other) {
         return compareTo(other) >= 0;
     }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /** Asks a learner in another process about streams. */
 public record HttpStreamCalls(ServiceCalls calls, PeerAddress address) implements StreamCalls {
 
-    /** The path of both calls. */
+    /** The URL path that both {@link #streamLevel} and {@link #check} call. */
     public static final String PATH = "/peer/streams";
 
     private static final Duration LEVEL_MAX = Duration.ofSeconds(3);

@@ -9,13 +9,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of {@code paxos.security.tokens}, in the form {@code NAME:ROLE:HASH}, which grants a role to the holder of an HTTP bearer
- * token. A configuration never contains the token itself, but only its SHA-256, in hexadecimal or Base64.
+ * One entry of {@code paxos.security.tokens}, in the form {@code NAME:ROLE:HASH}, which grants a role to the holder of
+ * an HTTP bearer token. A configuration never contains the token itself, but only its SHA-256, in hexadecimal or
+ * Base64.
  *
- * <p>A fast hash is the right choice here. A slow hash (bcrypt, Argon2) makes guessing expensive, which matters for passwords because
- * people choose them from a small set. A token is 32 random bytes, so even the fastest guessing cannot find it among 2^256
- * possibilities. A slow hash would only let unauthenticated callers keep this service busy. For the same reason there is no salt: no
- * two tokens are alike, and no precomputed table of hashes contains one.
+ * <p>A fast hash is the right choice here. A slow hash (bcrypt, Argon2) makes guessing expensive, which matters for
+ * passwords because people choose them from a small set. A token is 32 random bytes, so even the fastest guessing
+ * cannot find it among 2^256 possibilities. A slow hash would only let unauthenticated callers keep this service busy.
+ * Tokens need no salt either: no two tokens are alike, and no precomputed table of hashes contains a token.
  *
  * @param name the owner of the token, as the audit log shows it
  * @param role what the token allows
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record HttpToken(String name, HttpRole role, byte[] hash) {
 
-    /** The shortest possible token, which is 32 bytes in URL-safe Base64 without padding. */
+    /** The length of the shortest possible token, which is 32 bytes in URL-safe Base64 without padding. */
     public static final int CHARS_MIN = 43;
     /** A token that is longer than this is refused without being checked. */
     public static final int CHARS_MAX = 512;
@@ -35,8 +36,8 @@ public record HttpToken(String name, HttpRole role, byte[] hash) {
      * Reads an entry.
      *
      * @param property the property that holds the entry, for the error message
-     * @throws ConfigurationException if the entry is malformed. The message does not quote the hash, because a user may have put the
-     *     token there by mistake
+     * @throws ConfigurationException if the entry is malformed. The message does not quote the hash, because a user may
+     *     have put the token there by mistake
      */
     public static HttpToken parse(String property, String text) {
         String[] parts = text.strip().split(":", -1);

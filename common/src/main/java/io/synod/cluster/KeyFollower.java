@@ -8,15 +8,15 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks every second whether a node's key file has changed, and switches the node to the new keys. A file that is unreadable or
- * malformed changes nothing. The check compares the file's contents and not its modification time, because secrets are often mounted
- * as symbolic links that are switched to a new target.
+ * Checks every second whether a node's key file has changed, and switches the node to the new keys. A file that is
+ * unreadable or malformed changes nothing. The check compares the file's contents and not its modification time,
+ * because secrets are often mounted as symbolic links that are switched to a new target.
  */
 public final class KeyFollower implements AutoCloseable {
 
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
 
-    /** Is notified once each time the result of the check changes. By default its methods do nothing. */
+    /** Is notified when the keys in the file change or the file becomes unusable. By default its methods do nothing. */
     public interface Listener {
 
         /** The node uses other keys from now on. */
@@ -55,7 +55,10 @@ public final class KeyFollower implements AutoCloseable {
         }
     }
 
-    /** Returns the keys in use; null if datagrams are in plain text. Any thread may call this method and {@link #problem}. */
+    /**
+     * Returns the keys in use; null if datagrams are in plain text. Any thread may call this method and
+     * {@link #problem}.
+     */
     public @Nullable KeyRing ring() {
         return ring;
     }
@@ -66,7 +69,7 @@ public final class KeyFollower implements AutoCloseable {
         return inUse == null ? 0 : inUse.sending().id();
     }
 
-    /** Why the keys in the file are not those in use; null if they are. */
+    /** Returns why the key file cannot be used, or null if the node uses the keys that are in the file. */
     public @Nullable String problem() {
         return problem;
     }

@@ -11,7 +11,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The source of a node's keys. It is either a file, which may change while the node runs, or a property, which cannot change.
+ * The source of a node's keys. It is either a file, which may change while the node runs, or a property, which cannot
+ * change.
  *
  * @param file the key file; null if the keys come from a property
  * @param type the type of the node that uses the keys
@@ -22,10 +23,11 @@ public record KeySource(@Nullable Path file, NodeType type, KeyRing ring) {
     /**
      * Reads the keys of a node.
      *
-     * @param keyFile the name of their file; null without one
+     * @param keyFile the path of the key file; null if there is no key file
      * @param keys the keys themselves as text; null for none
      * @return null if the node is given no keys
-     * @throws ConfigurationException naming the property that is wrong and what it must be; the message never contains a secret
+     * @throws ConfigurationException naming the property that is wrong and what it must be; the message never contains
+     *     a secret
      */
     public static @Nullable KeySource of(@Nullable String keyFile, @Nullable String keys, NodeType type) {
         if (keyFile == null) {
@@ -68,7 +70,7 @@ public record KeySource(@Nullable Path file, NodeType type, KeyRing ring) {
     /**
      * Reads the file again.
      *
-     * @throws ConfigurationException if it cannot be used now
+     * @throws ConfigurationException if the file cannot be used now
      */
     KeyRing readAgain() {
         return file == null ? ring : read(file, type);

@@ -19,9 +19,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits a stream into lines, and returns them in batches. A batch has the lines that are available, so the reader waits only for the
- * first line. In text mode, the input has an encoding that {@link TextFile} accepts, and lines are returned in UTF-8 without their
- * line ends. In raw mode, the bytes between line feeds are returned unchanged.
+ * Splits a stream into lines, and returns them in batches. A batch has the lines that are already available, so the
+ * reader waits only for the first line. In text mode, the input has an encoding that {@link TextFile} accepts, and
+ * lines are returned in UTF-8 without their line ends. In raw mode, the bytes between line feeds are returned
+ * unchanged.
  */
 public final class LineReader {
 
@@ -51,7 +52,7 @@ public final class LineReader {
     private boolean ended;
     /** Decodes the input if it is UTF-16; null if the input is read as bytes. */
     private @Nullable BufferedReader characters;
-    /** The refusal that stopped the reading; null if there was none. */
+    /** The exception for the refused line that stopped the reading; null if no line was refused. */
     private @Nullable RefusedException refused;
 
     /**
@@ -67,8 +68,8 @@ public final class LineReader {
     }
 
     /**
-     * Returns the next lines, at least one and at most {@code linesMax}, and waits for the first if necessary. Returns an empty list
-     * at the end of the input.
+     * Returns the next lines, at least one and at most {@code linesMax}, and waits for the first line if necessary.
+     * Returns an empty list at the end of the input.
      *
      * @throws RefusedException if the next line is too long or is not text; all lines before it have been returned
      */
@@ -94,7 +95,7 @@ public final class LineReader {
         return characters == null ? position < limit : characters.ready();
     }
 
-    /** Waits for more of the stream; returns false at its end, when no line is left. */
+    /** Waits for more input. Returns false if the stream has ended and no line is left. */
     private boolean read() throws IOException {
         if (ended) {
             return false;
@@ -118,8 +119,8 @@ public final class LineReader {
     }
 
     /**
-     * Looks for a byte-order mark, which may arrive in several reads. Waiting for its remaining bytes is safe, because no other text
-     * begins with a part of a mark.
+     * Looks for a byte-order mark, which may arrive in several reads. Waiting for its remaining bytes is safe, because
+     * no other text begins with a part of a mark.
      */
     private void skipMark() throws IOException {
         int first = limit == 0 ? 0 : buffer[0] & 0xFF;
@@ -169,7 +170,8 @@ public final class LineReader {
     }
 
     /**
-     * Adds the last line, which needs no line end. If the whole text had no line feed, carriage returns end its lines, as on old Macs.
+     * Adds the last line, which needs no line end. If the whole input had no line feed, it is split at carriage
+     * returns, which old Macs use as line ends.
      */
     private void endInput() {
         byte[] last = begun.toByteArray();

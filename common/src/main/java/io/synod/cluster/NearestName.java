@@ -11,8 +11,8 @@ public final class NearestName {
     private NearestName() {}
 
     /**
-     * Returns the name with the smallest edit distance from the typed text, or null if even that name is too different. The distance
-     * may be at most two, or a quarter of the typed text's length if that is more.
+     * Returns the name with the smallest edit distance from the typed text, or null if even that name is too different.
+     * The distance may be at most two, or a quarter of the typed text's length if that is more.
      */
     public static @Nullable String among(Collection<String> names, String typed) {
         String best = null;
@@ -27,7 +27,10 @@ public final class NearestName {
         return best;
     }
 
-    /** Returns the edit distance, which counts insertions, deletions, substitutions and swaps of adjacent letters (Damerau, 1964). */
+    /**
+     * Returns the edit distance, which counts insertions, deletions, substitutions and swaps of adjacent letters
+     * (Damerau, 1964).
+     */
     private static int distance(String a, String b) {
         int[][] changes = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {

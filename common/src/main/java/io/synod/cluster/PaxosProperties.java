@@ -28,8 +28,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Declares every property under {@code paxos}, in the order of {@code docs/configuration.md}. All roles share these properties, so
- * one file can serve a whole cluster. {@link PropertyValues} gives their values.
+ * Declares every property under {@code paxos}, in the order of {@code docs/configuration.md}. All roles share these
+ * properties, so one file can serve a whole cluster. {@link PropertyValues} gives their values.
  */
 public final class PaxosProperties {
 

@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the simple subset of YAML that configuration files use: nested maps and lists, scalars, quotes and comments. Anything else is
- * refused with its line number. The resulting names and values are the same that Spring reads from the text.
+ * Reads the simple subset of YAML that configuration files use: nested maps and lists, scalars, quotes and comments.
+ * Anything else is refused with its line number. The resulting names and values are the same as those that Spring reads
+ * from the text.
  */
 final class PlainYaml {
 
@@ -18,7 +19,7 @@ final class PlainYaml {
     private static final Pattern TRUE = Pattern.compile("(?i)(yes|true|on)");
     private static final Pattern NULL = Pattern.compile("~|null|Null|NULL");
     private static final Pattern WHOLE_NUMBER = Pattern.compile("-?(0|[1-9][0-9]{0,17})");
-    /** Matches the texts that YAML 1.1 reads as numbers, and whose spelling a YAML parser may therefore change. */
+    /** Matches the texts that YAML 1.1 reads as numbers. A YAML parser may change the spelling of such a text. */
     private static final Pattern NUMBER =
             Pattern.compile("[-+]?(0b[01_]+|0x[0-9a-fA-F_]+|[0-9][0-9_]*(:[0-5]?[0-9])+(\\.[0-9_]*)?"
                     + "|[0-9][0-9_]*|[0-9][0-9_]*\\.[0-9_]*([eE][-+]?[0-9]+)?|[0-9][0-9_]*[eE][-+]?[0-9]+"
@@ -81,7 +82,7 @@ final class PlainYaml {
         return at < lines.size() ? lines.get(at) : null;
     }
 
-    /** Reads a map or a list whose lines are indented alike. */
+    /** Reads a map or a list whose lines have the same indentation. */
     private void block(int indent, String name) {
         Set<String> keys = new HashSet<>();
         int items = 0;
@@ -209,7 +210,10 @@ final class PlainYaml {
         return text.startsWith("\"") || text.startsWith("'");
     }
 
-    /** Returns the index of the quote that closes the quote at {@code from}, or the length of the text if it is not closed. */
+    /**
+     * Returns the index of the quote that closes the quote at {@code from}, or the length of the text if it is not
+     * closed.
+     */
     private static int endOfQuotes(String text, int from) {
         char quote = text.charAt(from);
         for (int i = from + 1; i < text.length(); i++) {
@@ -225,7 +229,8 @@ final class PlainYaml {
     /**
      * Reads a scalar.
      *
-     * @param value whether the scalar is a value and not a name; only values are interpreted as numbers, booleans or null
+     * @param value whether the scalar is a value and not a name; only values are interpreted as numbers, booleans or
+     *     null
      */
     private static String scalar(Line line, String text, boolean value) {
         if (isQuoted(text)) {
@@ -256,8 +261,8 @@ final class PlainYaml {
     }
 
     /**
-     * Returns whether a word is in mixed case. YAML reads {@code yes}, {@code Yes} and {@code YES} as booleans, but {@code yEs} as
-     * text.
+     * Returns whether a word is in mixed case. YAML reads {@code yes}, {@code Yes} and {@code YES} as booleans, but
+     * {@code yEs} as text.
      */
     private static boolean isMixedCase(String text) {
         String rest = text.substring(1);

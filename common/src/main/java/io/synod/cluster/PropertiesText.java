@@ -7,13 +7,19 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/** Reads the text of {@code .properties} files as {@link Properties} does, except that blanks at the end of a line are dropped. */
+/**
+ * Reads the text of {@code .properties} files as {@link Properties} does, except that blanks at the end of a line are
+ * dropped.
+ */
 public final class PropertiesText {
 
     /** Matches the blanks at the end of a line, except a blank that a backslash escapes. */
     private static final Pattern BLANKS_AT_END = Pattern.compile("(?<!\\\\)[ \\t\\f]+$", Pattern.MULTILINE);
 
-    /** Matches a top-level YAML key. Such a line would be meaningless in a properties file, where a value follows each name. */
+    /**
+     * Matches a top-level YAML key. Such a line would be meaningless in a properties file, where a value follows each
+     * name.
+     */
     private static final Pattern YAML_START = Pattern.compile("^(paxos|synod):[ \\t]*(#.*)?$", Pattern.MULTILINE);
 
     private PropertiesText() {}

@@ -3,19 +3,20 @@ package io.synod.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The single declaration of a property. The property's spellings, default, checks and row in {@code docs/configuration.md} all follow
- * from this declaration.
+ * The single declaration of a property. The property's spellings, default, checks and row in
+ * {@code docs/configuration.md} all follow from this declaration.
  *
  * @param <T> the type of its values
  * @param name the whole name in its usual spelling, such as {@code paxos.cluster.name}
- * @param topic the part of the page that lists the property
+ * @param topic the section of {@code docs/configuration.md} that lists the property
  * @param type reads a value and knows its bounds
- * @param byDefault the default as a user would write it; null where there is none, or where it follows from other properties
- * @param meaning whole sentences for the page, in Markdown
+ * @param byDefault the default as a user would write it; null if there is no default, or if the default follows from
+ *     other properties
+ * @param meaning the description for {@code docs/configuration.md}, as whole sentences in Markdown
  */
 public record Property<T>(String name, Topic topic, ValueType<T> type, @Nullable String byDefault, String meaning) {
 
-    /** The parts of {@code docs/configuration.md}. */
+    /** The sections of {@code docs/configuration.md}. */
     public enum Topic {
         CLUSTER, NETWORK_AND_SECURITY, STORAGE, LIMITS, LOGS, ADVANCED
     }
@@ -23,7 +24,7 @@ public record Property<T>(String name, Topic topic, ValueType<T> type, @Nullable
     /**
      * Returns the exception that refuses a value of this property.
      *
-     * @param value the wrong value; null for one that is missing
+     * @param value the wrong value; null if the value is missing
      * @param wanted what the value must be, or what to do
      */
     public ConfigurationException refuse(@Nullable Object value, String wanted) {

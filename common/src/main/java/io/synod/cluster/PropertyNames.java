@@ -5,15 +5,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The names of all properties under {@code paxos}, which services, commands and applications may find in one file. As in Spring, case,
- * dashes and underscores make no difference.
+ * The names of all properties under {@code paxos}. Services, commands and applications may share one file, so each of
+ * them must know all names. As in Spring, case, dashes and underscores make no difference.
  */
 public final class PropertyNames {
 
     /** The property names, keyed by their {@link #uniform} form. */
     private static final Map<String, String> KNOWN = new TreeMap<>();
     /**
-     * The property names, keyed by only their letters and digits, because environment variables do not distinguish dots from dashes.
+     * The property names, keyed by only their letters and digits, because environment variables do not distinguish dots
+     * from dashes.
      */
     private static final Map<String, String> KNOWN_VARIABLES = new TreeMap<>();
 
@@ -36,7 +37,7 @@ public final class PropertyNames {
         return KNOWN.containsKey(uniform(withoutIndex(name)));
     }
 
-    /** Returns whether a variable of the environment stands for a property, such as {@code PAXOS_CLUSTER_ACCEPTORS_0}. */
+    /** Returns whether an environment variable, such as {@code PAXOS_CLUSTER_ACCEPTORS_0}, stands for a property. */
     public static boolean isKnownVariable(String variable) {
         return KNOWN_VARIABLES.containsKey(letters(variable.replaceFirst("_\\d+_?$", "")));
     }
@@ -54,8 +55,8 @@ public final class PropertyNames {
     }
 
     /**
-     * Returns the form that all spellings of a name share. It has only the letters and digits in lower case, the dots, and the
-     * indexes.
+     * Returns the form that all spellings of a name share. That form keeps only the letters (in lower case), the
+     * digits, the dots and the list indexes.
      */
     static String uniform(String name) {
         return keep(name, ".[]");
@@ -71,8 +72,8 @@ public final class PropertyNames {
     }
 
     /**
-     * Keeps only ASCII letters, digits and the given signs, in lower case. It uses no regular expression, because it is called
-     * hundreds of times during startup.
+     * Keeps only ASCII letters, digits and the characters in {@code signs}, in lower case. It uses no regular
+     * expression, because it is called hundreds of times during startup.
      */
     private static String keep(String name, String signs) {
         StringBuilder kept = new StringBuilder(name.length());

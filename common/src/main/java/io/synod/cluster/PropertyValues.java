@@ -9,19 +9,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The properties that a user has set, under any spelling of their names. A value is parsed and checked when it is asked for, so a
- * command can read a file in which values that it does not need are left for services to fill in. Immutable.
+ * The properties that a user has set, under any spelling of their names. A value is parsed and checked only when it is
+ * asked for. So a command can read a file with placeholders that only services fill in, as long as the command does not
+ * need those values. Immutable.
  */
 public final class PropertyValues {
 
-    /** The settings by their names in the form of {@link PropertyNames#uniform}. */
+    /** The settings, keyed by the {@link PropertyNames#uniform} form of their names. */
     private final Map<String, Setting> settings = new LinkedHashMap<>();
     private final boolean refusesPlaceholders;
 
     /**
      * Creates the values from the settings that were read.
      *
-     * @param refusesPlaceholders whether a value with <code>${...}</code> is refused, because the placeholder was not filled in
+     * @param refusesPlaceholders whether a value with <code>${...}</code> is refused, because the placeholder was not
+     *     filled in
      */
     PropertyValues(Collection<Setting> read, boolean refusesPlaceholders) {
         read.forEach(setting -> settings.put(PropertyNames.uniform(setting.name()), setting));
@@ -29,7 +31,8 @@ public final class PropertyValues {
     }
 
     /**
-     * Takes properties by their names. An element of a list has an index, as in {@code paxos.cluster.replicas[0]}.
+     * Creates the values from a map of property names to texts. An element of a list has an index, as in
+     * {@code paxos.cluster.replicas[0]}.
      *
      * @throws ConfigurationException if a name is not that of a known property
      */
@@ -45,8 +48,8 @@ public final class PropertyValues {
     }
 
     /**
-     * Returns a copy in which the given properties override these values. A list that is given as one text replaces all of its
-     * elements.
+     * Returns a copy in which the given properties override these values. A list that is given as one comma-separated
+     * text replaces all elements of the former list.
      */
     public PropertyValues with(Map<String, String> others) {
         List<Setting> all = new ArrayList<>(settings.values());
@@ -67,7 +70,8 @@ public final class PropertyValues {
     }
 
     /**
-     * Returns the value that is set, or null if none is. A blank value counts as not set, unless the property is of type text.
+     * Returns the value that is set, or null if none is. A blank value counts as not set, unless the property is of
+     * type text.
      *
      * @throws ConfigurationException if the value is wrong
      */

@@ -3,8 +3,8 @@ package io.synod.cluster;
 import java.time.Duration;
 
 /**
- * Checks the ranges of properties and options. A value out of range is refused with one line that gives the name, the value and the
- * range.
+ * Checks the ranges of properties and options. A value out of range is refused with one line that gives the name, the
+ * value and the range.
  */
 public final class Ranges {
 
@@ -23,7 +23,7 @@ public final class Ranges {
         return value;
     }
 
-    /** As {@link #within}, for a size in bytes. */
+    /** Checks a size in bytes like {@link #within}, and names the unit in the error message. */
     public static long bytes(String name, long value, long min, long max) {
         if (value < min || value > max) {
             throw new ConfigurationException(name, value + " bytes", between(min, max) + " bytes");

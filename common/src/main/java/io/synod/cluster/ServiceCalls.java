@@ -25,14 +25,15 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes HTTP calls to services, for other services, commands and applications. A call carries the token from a file, and uses TLS if
- * certificates to trust are configured. The token file is read for each call, so that the token may change. Thread-safe.
+ * Makes the HTTP calls by which services, commands and applications reach a service. A call carries the token from a
+ * file, and uses TLS if certificates to trust are configured. The token file is read for each call, so that the token
+ * may change. Thread-safe.
  */
 public final class ServiceCalls {
 
-    /** Name of the environment variable with the file of the token. */
+    /** The environment variable that names the token file. */
     public static final String TOKEN_FILE = "SYNOD_TOKEN_FILE";
-    /** Name of the environment variable with the certificates, as PEM, of the authorities to trust. */
+    /** The environment variable that names the PEM file with the certificates of the authorities to trust. */
     public static final String CA_FILE = "SYNOD_CA_FILE";
 
     private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
@@ -50,14 +51,14 @@ public final class ServiceCalls {
     private final @Nullable Path tokenFile;
     private final @Nullable SSLContext tls;
     /**
-     * The factory is kept because the JDK reuses a connection only for a call with the same factory object, and a context returns a
-     * new factory each time.
+     * The factory is kept because the JDK reuses a connection only for a call with the same factory object, and an
+     * {@code SSLContext} returns a new factory each time.
      */
     private final @Nullable SSLSocketFactory sockets;
     private @Nullable HttpClient client;
 
     /**
-     * Creates the calls from a token file and a TLS context.
+     * Creates an object that makes calls with the given token file and TLS context.
      *
      * @param tokenFile the file with the token; null for no token
      * @param tls the context with the certificates to trust; null for no TLS
@@ -68,13 +69,13 @@ public final class ServiceCalls {
         this.sockets = tls == null ? null : tls.getSocketFactory();
     }
 
-    /** Returns calls that use neither a token nor TLS. */
+    /** Returns an object whose calls use neither a token nor TLS. */
     public static ServiceCalls plain() {
         return new ServiceCalls(null, null);
     }
 
     /**
-     * Returns calls that use the given files, which must exist.
+     * Returns an object whose calls use the given files, which must exist.
      *
      * @param tokenFile the file with the token; null for no token
      * @param caFile the PEM file with the certificates of the authorities to trust; null for no TLS
@@ -118,9 +119,9 @@ public final class ServiceCalls {
     }
 
     /**
-     * Reads the file of a token.
+     * Reads the token from a file.
      *
-     * @throws IOException if it cannot be read, or holds no token
+     * @throws IOException if the file cannot be read, or holds no token
      */
     public static String readToken(Path file) throws IOException {
         String token = TextFile.read(file, TOKEN_BYTES_MAX, TextFile.Remarks.OF_WHOLE_LINES).strip();
@@ -152,14 +153,17 @@ public final class ServiceCalls {
     /**
      * Adds the token to a request.
      *
-     * @throws IOException if it cannot be read
+     * @throws IOException if the token cannot be read
      */
     public HttpRequest.Builder authorize(HttpRequest.Builder request) throws IOException {
         String authorization = authorization();
         return authorization == null ? request : request.header("Authorization", authorization);
     }
 
-    /** Returns the HTTP client for concurrent calls and for WebSockets. It is created on first use, because creating it is slow. */
+    /**
+     * Returns the HTTP client for concurrent calls and for WebSockets. It is created on first use, because creating it
+     * is slow.
+     */
     public synchronized HttpClient client() {
         HttpClient made = client;
         if (made == null) {
@@ -171,7 +175,7 @@ public final class ServiceCalls {
         return made;
     }
 
-    /** Ends the calls of the {@link #client} and its threads. A later call makes another client. */
+    /** Shuts down the {@link #client}, which ends its calls and its threads. A later call creates a new client. */
     public void closeClient() {
         HttpClient made;
         synchronized (this) {
@@ -214,7 +218,7 @@ public final class ServiceCalls {
     }
 
     /**
-     * Downloads a path of a service into a new file.
+     * Downloads the resource at a service's URL path into a new file.
      *
      * @param wait the read timeout
      * @throws IOException if there is no response, its status is not 200, or it ends early

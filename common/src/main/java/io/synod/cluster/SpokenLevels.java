@@ -7,7 +7,10 @@ public final class SpokenLevels {
 
     private SpokenLevels() {}
 
-    /** Returns the levels of this build. Tests override them by system properties, to run builds of two levels in one cluster. */
+    /**
+     * Returns the levels of this build. Tests override them by system properties, to mix nodes of different levels in
+     * one cluster.
+     */
     public static Levels ofThisProcess() {
         return new Levels(Integer.getInteger("synod.level-lowest", Levels.OWN.lowest()),
                 Integer.getInteger("synod.level-highest", Levels.OWN.highest()));

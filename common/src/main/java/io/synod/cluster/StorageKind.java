@@ -1,11 +1,17 @@
 package io.synod.cluster;
 
-/** Where a role keeps what it must remember. */
+/** Where a role stores its state. */
 public enum StorageKind {
 
-    /** On disk. A node that restarts continues where it was, and an acceptor syncs each promise and vote before it sends it. */
+    /**
+     * On disk. A node that restarts continues where it was, and an acceptor syncs each promise and vote before it sends
+     * it.
+     */
     DURABLE,
 
-    /** In memory. An acceptor that restarts no longer votes in its log, and a learner that restarts fetches the log again. */
+    /**
+     * In memory. An acceptor that restarts no longer votes in its log, and a learner that restarts fetches the log
+     * again.
+     */
     MEMORY
 }

@@ -14,23 +14,24 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads text files as editors save them: in UTF-8 with or without a byte-order mark, or in UTF-16 with a mark, and with any line ends.
- * Text in another encoding is refused with its line number, so that it is not misread. Only inside a comment is it tolerated.
+ * Reads text files as editors save them: in UTF-8 with or without a byte-order mark, or in UTF-16 with a mark, and with
+ * any line ends. Text in another encoding is refused with its line number, so that it is not misread. Another encoding
+ * is tolerated only inside a comment.
  */
 public final class TextFile {
 
     /** Says where a {@code #} begins a comment. */
     public enum Remarks {
-        /** Only at the start of a line, after any blanks. */
+        /** A {@code #} begins a comment only at the start of a line, after any blanks. */
         OF_WHOLE_LINES,
-        /** Anywhere. */
+        /** A {@code #} begins a comment anywhere in a line. */
         ANYWHERE
     }
 
     private static final char MARK = '\uFEFF';
     /**
-     * Matches the non-breaking and zero-width spaces that web pages and word processors insert, at the start or end of a line or
-     * value.
+     * Matches non-breaking and zero-width spaces at the start or end of a line or a value. Web pages and word
+     * processors insert such spaces.
      */
     private static final Pattern ODD_BLANKS = Pattern.compile(
             "(?:^|(?<=[:=]))[ \\t]*[\\u00A0\\u2007\\u202F\\u200B][ \\u00A0\\u2007\\u202F\\u200B]*"
@@ -43,7 +44,8 @@ public final class TextFile {
      * Reads a file.
      *
      * @param bytesMax the size limit; a longer file is refused
-     * @return the file's text without a byte-order mark, with line feeds as line ends, and with ordinary spaces around values
+     * @return the file's text without a byte-order mark, with line feeds as line ends, and with ordinary spaces around
+     *     values
      * @throws IOException if it cannot be read, or is in another encoding
      */
     public static String read(Path file, int bytesMax, Remarks remarks) throws IOException {
@@ -56,7 +58,7 @@ public final class TextFile {
         }
     }
 
-    /** As {@link #read}, from the bytes of a file. */
+    /** Decodes the bytes of a file in the same way as {@link #read}. */
     public static String decode(byte[] bytes, Remarks remarks) throws IOException {
         Charset marked = marked(bytes);
         String text = marked == null
@@ -73,7 +75,7 @@ public final class TextFile {
         return ODD_BLANKS.matcher(lines).replaceAll(blanks -> " ".repeat(blanks.group().length()));
     }
 
-    /** Returns the encoding that a byte-order mark stands for; null without one. */
+    /** Returns the encoding that a byte-order mark stands for; null if the bytes have no mark. */
     private static @Nullable Charset marked(byte[] bytes) throws IOException {
         if (startsWith(bytes, 0xFF, 0xFE, 0, 0) || startsWith(bytes, 0, 0, 0xFE, 0xFF)) {
             throw new IOException("it is in UTF-32; save it as UTF-8");

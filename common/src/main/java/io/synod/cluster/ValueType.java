@@ -12,7 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A kind of value that a property has, with its bounds. Each kind accepts the spellings that Spring Boot accepts for it.
+ * A kind of value that a property has, with its bounds. Each kind accepts the spellings that Spring Boot accepts for
+ * it.
  *
  * @param <T> the Java type of the values
  */
@@ -26,7 +27,7 @@ public sealed interface ValueType<T> {
      */
     T parse(String name, String text);
 
-    /** Any text, also an empty one. */
+    /** Any text, including the empty text. */
     record Text() implements ValueType<String> {
         @Override
         public String parse(String name, String text) {
@@ -54,7 +55,7 @@ public sealed interface ValueType<T> {
         }
     }
 
-    /** One of the constants of an enum, in any case. */
+    /** One of the constants of an enum, in upper or lower case. */
     record Choice<E extends Enum<E>>(Class<E> constants) implements ValueType<E> {
         @Override
         public E parse(String name, String text) {
@@ -76,7 +77,9 @@ public sealed interface ValueType<T> {
     /** A whole number of 32 bits from {@code min} to {@code max}. */
     record Whole(int min, int max) implements ValueType<Integer> {
 
-        /** For a number whose bounds follow from other properties. */
+        /**
+         * Accepts any number. It is for properties whose bounds depend on other properties and are checked elsewhere.
+         */
         static final Whole ANY = new Whole(Integer.MIN_VALUE, Integer.MAX_VALUE);
 
         @Override
@@ -85,7 +88,7 @@ public sealed interface ValueType<T> {
         }
     }
 
-    /** A whole number of 64 bits from {@code min} on. */
+    /** A whole number of 64 bits that is at least {@code min}. */
     record Count(long min) implements ValueType<Long> {
         @Override
         public Long parse(String name, String text) {
@@ -93,7 +96,9 @@ public sealed interface ValueType<T> {
         }
     }
 
-    /** A number of bytes from {@code min} to {@code max}. A kilobyte has 1,024 bytes, and a bare number counts bytes. */
+    /**
+     * A number of bytes from {@code min} to {@code max}. A kilobyte has 1,024 bytes, and a bare number counts bytes.
+     */
     record Size(long min, long max) implements ValueType<Long> {
 
         /** Each unit is 1,024 times the one before it. */
@@ -117,7 +122,7 @@ public sealed interface ValueType<T> {
         }
     }
 
-    /** A time above 0, or from 0 on where {@code zeroAllowed}. A bare number counts milliseconds. */
+    /** A duration above 0, which may also be 0 if {@code zeroAllowed} is set. A bare number counts milliseconds. */
     record Time(boolean zeroAllowed) implements ValueType<Duration> {
 
         private static final Pattern TEXT = Pattern.compile("([+-]?\\d+)(ns|us|ms|s|m|h|d|)");
@@ -145,8 +150,8 @@ public sealed interface ValueType<T> {
     }
 
     /**
-     * A limit that is either a value of the type {@code limited} or the word {@code unlimited}. That word stands for a value that is
-     * never reached.
+     * A limit that is either a value of the type {@code limited} or the word {@code unlimited}. That word stands for a
+     * value that is never reached.
      */
     record Limit<T>(ValueType<T> limited, T unlimited) implements ValueType<T> {
         @Override
@@ -159,7 +164,8 @@ public sealed interface ValueType<T> {
     private static long whole(String name, String text) {
         String digits = text.replaceAll("\\s", "");
         try {
-            // Plain numbers avoid BigDecimal, because loading that class would take a twentieth of an embedded node's startup time.
+            // Plain numbers avoid BigDecimal, because loading that class would take a twentieth of an embedded node's
+            // startup time.
             return digits.matches("[0-9]{1,18}") ? Long.parseLong(digits)
                     : digits.matches("-?(0[xX]|#).*") ? Long.decode(digits) : new BigDecimal(digits).longValueExact();
         } catch (NumberFormatException | ArithmeticException ignored) {

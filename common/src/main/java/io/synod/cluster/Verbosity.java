@@ -1,6 +1,6 @@
 package io.synod.cluster;
 
-/** How much a service logs, in the words of Kernel_Paxos. */
+/** How much a service logs. The levels have the same names as in Kernel_Paxos. */
 public enum Verbosity {
 
     /** The service reports nothing but a failure to start. */

@@ -4,56 +4,72 @@ import io.synod.protocol.codec.LinkFragment;
 import io.synod.role.LinkState;
 
 /**
- * Decides how many bytes a link may have in flight, and how fast it sends them. It follows RFC 9002, section 7: slow start, at most
- * one reduction per round trip, pacing, and no growth while the window is not used. It also takes the queueing delay towards the peer
- * into account. Without a queue the window grows fast, and a rare loss is treated as noise on the path. With a queue the window grows
- * and shrinks as in NewReno. Frequent loss always shrinks the window. Not thread-safe.
+ * Decides how many bytes a link may have in flight, and how fast it sends them. It follows RFC 9002, section 7: slow
+ * start, at most one reduction per round trip, pacing, and no growth while the window is not used. It also takes the
+ * queueing delay towards the peer into account. Without a queue the window grows fast, and a rare loss is treated as
+ * noise on the path. With a queue the window grows and shrinks as in NewReno. Frequent loss always shrinks the window.
+ * Not thread-safe.
  */
 final class CongestionControl {
 
     private static final int WINDOW_BYTES_MIN = 16 << 10;
 
-    /** The shortest delay towards the peer that counts as a queue. Shorter delays are the jitter of busy hosts. */
+    /**
+     * The shortest extra delay on the way to the peer that counts as a queue in the network. Shorter delays are the
+     * jitter of busy hosts.
+     */
     private static final long QUEUE_NANOS = 8_000_000;
 
-    /** A queue longer than this always ends fast growth, because heartbeats and votes wait in that queue too. */
+    /**
+     * A queueing delay above this always ends the fast growth of the window, because heartbeats and votes wait in the
+     * same queue in the network.
+     */
     private static final long LONG_QUEUE_NANOS = 25_000_000;
 
     /** For this long after a reduction of the window, the path is assumed to be nearly full. */
     private static final long FULL_NANOS = 10_000_000_000L;
 
-    /** A reduction leaves at least this share of the window, as CUBIC's does (RFC 9438). */
+    /** A reduction leaves at least this share of the window, as in CUBIC (RFC 9438). */
     private static final double KEPT_MIN = 0.7;
 
-    /** A share of lost fragments above this means that a buffer overflows which is too small to cause a measurable queue. */
+    /**
+     * If a larger share of the fragments is lost, the window shrinks even without queueing delay. Such a loss means
+     * that a buffer on the path overflows, but is too small to cause a measurable delay.
+     */
     private static final double LOSS_SHARE_MAX = 0.04;
 
     /** The share of lost fragments is a moving average over about this many fragments. */
     private static final int LOSS_FRAGMENTS = 128;
 
-    /** Without a queue, the window grows by this fraction in each round trip. */
+    /** While there is no queueing delay, the window grows by this fraction in each round trip. */
     private static final double GROWTH = 0.125;
 
     /**
-     * During slow start, the window grows by this fraction in each round trip. Doubling would overflow a router's queue before the
-     * sender could notice.
+     * During slow start, the window grows by this fraction in each round trip. Doubling would overflow a router's queue
+     * before the sender could notice.
      */
     private static final double SLOW_START_GROWTH = 0.5;
 
-    /** The shortest round trip at which a link paces. Below it, timers are too coarse, and only the window bounds a burst. */
+    /**
+     * A link paces its fragments only if the round trip is at least this long. For shorter round trips, timers are too
+     * coarse, and only the window bounds a burst.
+     */
     private static final long PACED_NANOS_MIN = 1_000_000;
 
-    /** A burst may hold the bytes that the pacing rate allows in this time, because a loop may wake up this late. */
+    /** A burst may be as large as the pacing rate allows in this time, because a loop may wake up late by this much. */
     private static final long BURST_NANOS = 2_000_000;
 
     private static final int BURST_FRAGMENTS_MIN = 10;
 
-    /** The longest time that a batch should take to send, because each hop passes a batch on only when all of it has arrived. */
+    /**
+     * The longest time that a batch should take to send, because each hop passes a batch on only when the whole batch
+     * has arrived.
+     */
     private static final long BATCH_NANOS = 3_000_000;
 
     /**
-     * The bytes that a path is assumed to hold for each nanosecond of its round trip, in addition to the receiver's buffer. This
-     * corresponds to 8 Gbit/s.
+     * The bytes that a path is assumed to hold for each nanosecond of its round trip, in addition to the receiver's
+     * buffer. This corresponds to 8 Gbit/s.
      */
     private static final long PATH_BYTES_PER_NANO = 1;
 
@@ -89,7 +105,10 @@ final class CongestionControl {
         return (int) window;
     }
 
-    /** As {@link LinkState#batchBytes}. */
+    /**
+     * Returns the largest useful batch in bytes, which is what the link sends in {@code BATCH_NANOS} but at least
+     * {@code WINDOW_BYTES_MIN} (see {@link LinkState#batchBytes}).
+     */
     int batchBytes() {
         double share = Math.min(1, (double) BATCH_NANOS / Math.max(1, roundTrip.smoothedNanos()));
         return Math.max(WINDOW_BYTES_MIN, (int) (window * share));
@@ -116,14 +135,16 @@ final class CongestionControl {
         return credit > 0;
     }
 
-    /** Returns when pacing allows the next fragment, after {@link #isPaceOpen} has returned false. */
+    /**
+     * Returns the time at which pacing allows the next fragment. Call it after {@link #isPaceOpen} has returned false.
+     */
     long paceOpensNanos() {
         return creditedNanos + Math.max(PACED_NANOS_MIN / 2, (long) (-credit / rate()));
     }
 
     /**
-     * Returns the pacing rate in bytes per nanosecond. It is a little more than one window per round trip, so that the window can be
-     * filled and can grow.
+     * Returns the pacing rate in bytes per nanosecond. It is a little more than one window per round trip, so that the
+     * window can be filled and can grow.
      */
     private double rate() {
         return (1 + (slowStart ? 2 * GROWTH : GROWTH)) * window / roundTrip.smoothedNanos();
@@ -152,7 +173,8 @@ final class CongestionControl {
         }
         long queueNanos = roundTrip.queueNanos();
         slowStart &= queueNanos <= Math.max(QUEUE_NANOS, roundTrip.minNanos() / 8);
-        // A busy host delays datagrams too, so a short queue counts only if a recent loss has shown that the path is full.
+        // A busy host delays datagrams too, so a short queue counts only if a recent loss has shown that the path is
+        // full.
         if (queueNanos > (nowNanos - FULL_NANOS <= reducedNanos ? QUEUE_NANOS : LONG_QUEUE_NANOS)) {
             queueUntilNanos = nowNanos + 3 * roundTrip.smoothedNanos();
         }
@@ -168,7 +190,7 @@ final class CongestionControl {
     /** Adjusts the window after the loss of a fragment that was sent at {@code sentNanos}. */
     void onLost(long sentNanos, long nowNanos) {
         lossShare += (1 - lossShare) / LOSS_FRAGMENTS;
-        // The share of the window that the path holds when there is no queue.
+        // The share of the window that fits on the path without forming a queue.
         double unqueued = 1 - (double) (roundTrip.queueNanos() - QUEUE_NANOS) / Math.max(1, roundTrip.recentNanos());
         double kept = lossShare > LOSS_SHARE_MAX ? KEPT_MIN : Math.max(KEPT_MIN, unqueued);
         if (kept < 1 && sentNanos > reducedNanos) {
@@ -178,7 +200,10 @@ final class CongestionControl {
         }
     }
 
-    /** Starts over, because nothing was acknowledged for so long that the state of the path is unknown (RFC 9002, 7.6). */
+    /**
+     * Returns to slow start, because nothing was acknowledged for so long that the state of the path is unknown (RFC
+     * 9002, 7.6).
+     */
     void restart() {
         window = bytesMin;
         slowStart = true;

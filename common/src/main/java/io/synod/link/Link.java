@@ -12,9 +12,10 @@ import io.synod.role.LinkState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection between a node and one peer, in both directions, from protocol level 3 on. A link carries the messages that have
- * values, and measures the round trip. It hands each message to the peer at most once, and in the order in which the messages were
- * queued. The section "Links" of {@code docs/protocol.md} specifies it. Times are in nanoseconds of the node's clock. Not thread-safe.
+ * The connection between a node and one peer, in both directions, from protocol level 3 on. A link carries the messages
+ * that have values, and measures the round trip. It hands each message to the peer at most once, and in the order in
+ * which the messages were queued. The section "Links" of {@code docs/protocol.md} specifies links. Times are in
+ * nanoseconds of the node's clock. Not thread-safe.
  */
 public final class Link implements LinkState {
 
@@ -26,19 +27,23 @@ public final class Link implements LinkState {
     }
 
     /**
-     * A sender that has been silent for this long is assumed to have stopped, because this exceeds its longest wait between probes.
+     * A peer that has sent no fragment for this long is assumed to have stopped sending, because a sender retransmits
+     * sooner than that.
      */
     private static final long RECEIVING_NANOS = 250_000_000;
 
     /**
-     * The shortest round trip at which the loop rests. On a shorter path fragments arrive in bursts, and a rest would be a large part
-     * of a message's transfer time.
+     * The loop sleeps to let fragments accumulate only if the round trip is at least this long. On a shorter path
+     * fragments arrive in bursts, and the sleep would be a large part of a message's transfer time.
      */
     private static final long REST_ROUND_TRIP_NANOS_MIN = 1_000_000;
 
     private static final long REST_NANOS = 500_000;
 
-    /** The loop rests only if at least this many fragments are missing. At 100 Mbit/s they take about as long as one rest. */
+    /**
+     * The loop sleeps to let fragments accumulate only if a message still lacks at least this many fragments. At 100
+     * Mbit/s, that many fragments take about {@code REST_NANOS} to arrive.
+     */
     private static final int REST_FRAGMENTS_MIN = 5;
 
     private final LinkPool pool;
@@ -60,10 +65,10 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Queues a message if it is of a kind that links carry. The message is dropped if an identical one is still in flight, or if too
-     * much is queued.
+     * Queues a message if it is of a kind that links carry. The message is dropped if an identical message is still in
+     * flight, or if too many bytes are queued.
      *
-     * @return false for any other message, which the caller sends at once
+     * @return false if links do not carry this kind of message; the caller then sends the message at once
      */
     public boolean offer(Message message, long nowNanos) {
         MessageKey key = MessageKey.of(message);
@@ -84,7 +89,8 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Returns the pending acknowledgement for the peer, or null if there is none. The caller must write it at once.
+     * Returns the pending acknowledgement for the peer, or null if there is none. The caller must write the
+     * acknowledgement into a datagram at once.
      *
      * @param bufferBytes the size of this node's receive buffer, in bytes
      */
@@ -93,14 +99,17 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Returns when the pending acknowledgement must be sent, in its own datagram if necessary; {@link Long#MAX_VALUE} if none is
-     * pending.
+     * Returns when the pending acknowledgement must be sent, in its own datagram if necessary; {@link Long#MAX_VALUE}
+     * if none is pending.
      */
     public long acknowledgeNanos() {
         return receiver.acknowledgeNanos();
     }
 
-    /** Returns when {@link #transmit} is next due if nothing arrives or is offered before then; {@link Long#MAX_VALUE} for never. */
+    /**
+     * Returns when {@link #transmit} is next due if no datagram arrives and no message is queued before then;
+     * {@link Long#MAX_VALUE} for never.
+     */
     public long transmitNanos() {
         return sender.deadlineNanos();
     }
@@ -117,7 +126,8 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Takes one fragment of a datagram from the peer. {@link #poll} then returns any messages that the fragment completes.
+     * Takes one fragment of a datagram from the peer. {@link #poll} then returns any messages that the fragment
+     * completes.
      *
      * @return null if the fragment was accepted, now or earlier; otherwise the reason for rejecting it
      */
@@ -126,20 +136,26 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Returns how long the node may leave the peer's next fragments waiting, because they cannot complete a message yet. A slow
-     * network delivers fragments one by one, and waking up for each fragment costs more than processing it.
+     * Returns how long the loop may sleep before it reads the peer's next fragments, which cannot complete a message
+     * yet. A slow network delivers fragments one by one, and waking up for each fragment costs more than processing the
+     * fragment.
      */
     public long restNanos() {
         return receiver.fragmentsAwaited() >= REST_FRAGMENTS_MIN
                 && roundTrip.minNanos() >= REST_ROUND_TRIP_NANOS_MIN ? REST_NANOS : 0;
     }
 
-    /** Returns the peer's next message, its type first; null if none is ready. */
+    /**
+     * Returns the bytes of the peer's next message, which begin with the message's type; null if no message is ready.
+     */
     public @Nullable Bytes poll() {
         return receiver.poll();
     }
 
-    /** Marks the fragments in flight for retransmission. The peer has challenged this node, so it has dropped them. */
+    /**
+     * Marks the fragments in flight for retransmission. A peer that challenges this node does not accept this node's
+     * datagrams yet, so it has dropped those fragments.
+     */
     public void onChallenged() {
         sender.onDropped();
     }
@@ -152,7 +168,7 @@ public final class Link implements LinkState {
         receiver = new LinkReceiver(pool, toClient);
     }
 
-    /** Gives up all messages that have not arrived. */
+    /** Drops all messages that the peer has not acknowledged yet. */
     public void giveUp() {
         sender.clear();
     }

@@ -7,16 +7,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What the links of one node share: the numbers of fragments, the bounds of memory, and counters. Not thread-safe. */
+/** The state that the links of one node share: fragment numbers, memory limits and counters. Not thread-safe. */
 public final class LinkPool {
 
-    /** Is told what the links do. */
+    /** Counts the events of the links. */
     public interface Counters {
 
         /** A fragment of the given length was sent, for the first time or again. */
         void fragmentSent(int bytes, boolean repeat);
 
-        /** Messages were not sent, or not completely, because too much waited or the peer was silent or restarted. */
+        /**
+         * Messages were dropped before the peer had acknowledged them, because too many bytes were queued or the peer
+         * was silent or had restarted.
+         */
         void messagesGivenUp(int messages);
 
         /** Messages were dropped after some of their fragments had arrived. */
@@ -24,12 +27,15 @@ public final class LinkPool {
     }
 
     /**
-     * How many bytes may wait in all links to clients together. A batch counts once for each link, although the links share its
-     * memory.
+     * How many bytes may wait in all links to clients together. A batch counts once for each link that queues it,
+     * although it is in memory only once.
      */
     private static final long CLIENT_QUEUES_BYTES_MAX = 128L << 20;
 
-    /** After this long without a fragment, a sender is assumed to have given up, and its incomplete messages are dropped. */
+    /**
+     * After this long without a fragment, a sender is assumed to have given up, and its incomplete messages are
+     * dropped.
+     */
     private static final long UNTOUCHED_NANOS_MAX = 10_000_000_000L;
 
     /** The shorter timeout for incomplete messages that applies when another sender needs their room. */
@@ -50,9 +56,10 @@ public final class LinkPool {
     /**
      * Makes a pool.
      *
-     * @param incarnation the node's incarnation. Fragment numbers start at a hash of it, so that they differ from the numbers of
-     *     former incarnations, which peers may still acknowledge
-     * @param heldBytesMax the room in bytes for incomplete messages, and for complete messages that wait behind an incomplete one
+     * @param incarnation the node's incarnation. Fragment numbers start at a hash of the incarnation, because peers may
+     *     still acknowledge the numbers that former incarnations used
+     * @param heldBytesMax the room in bytes for incomplete messages, and for complete messages that wait behind an
+     *     incomplete message
      */
     public LinkPool(long incarnation, int datagramBytesMax, long heldBytesMax, Counters counters) {
         this.chunkBytes = LinkFrames.chunkBytes(datagramBytesMax);
@@ -62,8 +69,8 @@ public final class LinkPool {
     }
 
     /**
-     * Returns the first fragment number of a new link. It lies above all used numbers, so a peer that remembers a former link treats
-     * the new link as its continuation.
+     * Returns the first fragment number of a new link. The number lies above all used numbers, so a peer that remembers
+     * a former link sees the new link as a continuation of the former link.
      */
     long firstNumber() {
         return freeNumber;
@@ -84,8 +91,9 @@ public final class LinkPool {
     }
 
     /**
-     * Reserves room for a message. Clients may use half of the room. Messages that wait for an earlier message may use only a quarter
-     * of the room for their kind of sender, so that the earlier messages always fit.
+     * Reserves memory for a message that is being received. Messages from clients may use half of the memory. A message
+     * that waits for an earlier message gets only a quarter of the limit that would otherwise apply to it, so that the
+     * earlier messages always fit.
      *
      * @param isNext whether no earlier message of its link is missing
      * @return whether there was room
@@ -132,7 +140,7 @@ public final class LinkPool {
         silent.forEach(LinkReceiver::dropHeld);
     }
 
-    /** How many bytes are set aside for messages that are incomplete, or wait for an incomplete one. */
+    /** How many bytes are set aside for messages that are incomplete, or wait for an incomplete message. */
     public long heldBytes() {
         return heldBytes;
     }

@@ -11,19 +11,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiving end of a link. It reassembles fragments into messages, hands each message out once and in order, and acknowledges the
- * fragments. It keeps no state whose loss the sender could not repair. A new receiver begins at the oldest fragment that the sender
- * still has, and skips a message whose beginning it missed. Not thread-safe.
+ * The receiving end of a link. It reassembles fragments into messages, hands each message out once and in order, and
+ * acknowledges the fragments. If the receiver's state is lost, the sender can always repair the loss. A new receiver
+ * begins at the oldest fragment that the sender still has, and skips a message whose beginning it missed. Not
+ * thread-safe.
  */
 final class LinkReceiver {
 
-    /** How long an acknowledgement waits for a datagram that goes to the peer anyway. */
+    /** How long an acknowledgement may wait to be added to a datagram that goes to the peer anyway. */
     static final long ACKNOWLEDGE_NANOS_MAX = 20_000_000;
 
-    /** The bytes that are counted for a held message in addition to its length. */
+    /** The bookkeeping bytes that count against the memory limit for each stored message, in addition to its length. */
     private static final int OVERHEAD_BYTES = 128;
 
-    /** A message that is incomplete, or waits for an earlier one. */
+    /** A message that is incomplete, or waits for an earlier message. */
     private static final class Held {
         final long first;
         final long end;
@@ -45,14 +46,18 @@ final class LinkReceiver {
     private final TreeMap<Long, Held> held = new TreeMap<>();
     private final ArrayDeque<Bytes> ready = new ArrayDeque<>();
 
-    /** The message of the last fragment. It is cached because the next fragment usually belongs to it too. */
+    /**
+     * The message that the last received fragment belongs to. It is cached because the next fragment usually belongs to
+     * the same message.
+     */
     private @Nullable Held current;
 
     /** The lowest fragment number that is missing; 0 before the first fragment. */
     private long next;
 
     /**
-     * One bit for each fragment number from {@link #next} on, set if it has arrived. The object is replaced when that number moves.
+     * One bit for each fragment number from {@link #next} on, which is set if that fragment has arrived. The bit set is
+     * replaced when {@code next} advances.
      */
     private BitSet later = new BitSet(0);
 
@@ -70,7 +75,8 @@ final class LinkReceiver {
     /**
      * Takes one of the fragments of a datagram.
      *
-     * @return null if the fragment was accepted, now or earlier; otherwise the reason for rejecting it, and the sender repeats it
+     * @return null if the fragment was accepted, now or earlier; otherwise the reason for rejecting it. The sender
+     *     repeats a rejected fragment
      */
     @Nullable
     RejectReason take(LinkFrames frames, int position, long nowNanos) {
@@ -124,8 +130,8 @@ final class LinkReceiver {
         Held message = current != null && current.first == fragment.first() ? current : held.get(fragment.first());
         if (message == null) {
             if (fragment.first() < next) {
-                // The beginning of this message will never arrive. Its other fragments are acknowledged, so that later messages can
-                // follow.
+                // The beginning of this message will never arrive. Its other fragments are acknowledged, so that later
+                // messages can follow.
                 return null;
             }
             if (!pool.hold(this, fragment.messageBytes() + (long) OVERHEAD_BYTES, fragment.first() == next, nowNanos)) {
@@ -169,7 +175,7 @@ final class LinkReceiver {
         return message;
     }
 
-    /** Drops the messages that are incomplete or wait for an earlier one. */
+    /** Drops the messages that are incomplete or wait for an earlier message. */
     void dropHeld() {
         pool.counters.reassembliesDropped(held.size());
         while (!held.isEmpty()) {
@@ -177,7 +183,7 @@ final class LinkReceiver {
         }
     }
 
-    /** Returns the next message, its type first; null if none is ready. */
+    /** Returns the bytes of the next message, which begin with the message's type; null if no message is ready. */
     @Nullable
     Bytes poll() {
         return ready.poll();
@@ -188,7 +194,10 @@ final class LinkReceiver {
         return owesAcknowledgement ? acknowledgeNanos : Long.MAX_VALUE;
     }
 
-    /** Returns the pending acknowledgement, or null if there is none. The caller must write it at once. */
+    /**
+     * Returns the pending acknowledgement, or null if there is none. The caller must write the acknowledgement into a
+     * datagram at once.
+     */
     @Nullable
     Acknowledgement takeAcknowledgement(int bufferBytes) {
         if (!owesAcknowledgement) {
@@ -200,7 +209,7 @@ final class LinkReceiver {
         return acknowledgement;
     }
 
-    /** How many fragments the message of the last fragment still lacks. */
+    /** Returns how many fragments are still missing from the message that is currently arriving. */
     int fragmentsAwaited() {
         return current == null ? 0 : current.missing;
     }

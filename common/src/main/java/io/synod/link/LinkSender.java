@@ -11,32 +11,39 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sending end of a link. It sends fragments as {@link CongestionControl} allows, and retransmits lost fragments. As in RFC 9002,
- * section 6, a fragment counts as lost when a later transmission has arrived and a little more than a round trip has passed. When
- * nothing is acknowledged, a single fragment is retransmitted as a probe. Not thread-safe.
+ * The sending end of a link. It sends fragments as {@link CongestionControl} allows, and retransmits lost fragments. As
+ * in RFC 9002, section 6, a fragment counts as lost when a later transmission has arrived and a little more than a
+ * round trip has passed. When nothing is acknowledged, a single fragment is retransmitted as a probe. Not thread-safe.
  */
 final class LinkSender {
 
     private static final long FIRST_PROBE_NANOS = 50_000_000;
 
-    /** The longest wait between probes, unless a round trip takes longer. The waits double from the third probe on. */
+    /**
+     * The longest wait before an unacknowledged fragment is sent again as a probe, unless a round trip takes longer.
+     * The waits double from the third probe on.
+     */
     private static final long PROBE_NANOS_MAX = 200_000_000;
 
     private static final int UNDOUBLED_PROBES = 2;
     private static final int DOUBLINGS_MAX = 10;
 
     /**
-     * After this long without progress, all queued messages are dropped. The roles know which are still needed, and send those again.
+     * After this long without progress, all queued messages are dropped. The roles know which messages are still
+     * needed, and send those messages again.
      */
     private static final long GIVE_UP_NANOS = 2_000_000_000L;
 
-    /** For this long after a loss, the last fragment of each burst asks for an acknowledgement, so that its loss is noticed soon. */
+    /**
+     * For this long after a loss, the last fragment of each burst asks for an acknowledgement, so that the sender
+     * notices soon if that fragment is lost.
+     */
     private static final long LOSSY_NANOS = 5_000_000_000L;
 
-    /** A peer that has acknowledged nothing for this long, and for a few round trips, may be gone. */
+    /** A peer may be gone if it has acknowledged nothing for this long plus a few round trips. */
     private static final long STALLED_NANOS = 100_000_000;
 
-    /** A fragment that was sent, and whose number is not below {@code oldest}. */
+    /** A fragment that was sent. It is kept until the peer has acknowledged it and all earlier fragments. */
     private static final class Sent {
         final SendQueue.Queued of;
         final long number;
@@ -61,8 +68,8 @@ final class LinkSender {
     private final ArrayDeque<Sent> open = new ArrayDeque<>(4);
 
     /**
-     * The fragments in flight, in the order of their last transmission, and the fragments to retransmit. An acknowledged fragment is
-     * removed only when it reaches the head of its queue.
+     * {@code flight} holds the fragments in flight, in the order of their last transmission, and {@code lost} holds the
+     * fragments to retransmit. An acknowledged fragment is removed only when it reaches the head of its queue.
      */
     private final ArrayDeque<Sent> flight = new ArrayDeque<>(4);
 
@@ -77,7 +84,7 @@ final class LinkSender {
     private int probes;
     private long sentNanos;
 
-    /** When a new fragment was last acknowledged, or when the link last stopped being idle. */
+    /** When the peer last acknowledged a new fragment, or when a message was last added to the empty queue. */
     private long progressNanos;
 
     private long lossyUntilNanos = Long.MIN_VALUE;
@@ -156,7 +163,10 @@ final class LinkSender {
         fragment.inFlight = false;
     }
 
-    /** Marks all fragments in flight as lost. The peer has dropped them, because it had not admitted this node yet. */
+    /**
+     * Marks all fragments in flight as lost. The peer has dropped them, because this node had not answered the peer's
+     * challenge yet.
+     */
     void onDropped() {
         for (Sent fragment = flight.poll(); fragment != null; fragment = flight.poll()) {
             land(fragment);
@@ -164,7 +174,7 @@ final class LinkSender {
         }
     }
 
-    /** Gives up all messages. The peer finds that out from the next fragment. */
+    /** Drops all queued messages. The next fragment tells the peer not to wait for them. */
     void clear() {
         queue.clear();
         open.clear();
@@ -198,8 +208,8 @@ final class LinkSender {
     }
 
     /**
-     * Queues lost fragments for retransmission. Returns when the next fragment will count as lost unless it is acknowledged first;
-     * {@link Long#MAX_VALUE} if there is no such fragment.
+     * Queues lost fragments for retransmission. Returns when the next fragment will count as lost unless it is
+     * acknowledged first; {@link Long#MAX_VALUE} if there is no such fragment.
      */
     private long detectLoss(long nowNanos) {
         for (Sent first = first(flight); first != null && arrivedSending - first.sending > 0; first = first(flight)) {
@@ -215,8 +225,8 @@ final class LinkSender {
     }
 
     /**
-     * Sends fragments while the window and pacing allow it. If pacing stopped the sending, returns when it allows the next fragment.
-     * Otherwise returns {@link Long#MAX_VALUE}.
+     * Sends fragments while the window and pacing allow it. If pacing stopped the sending, returns the time at which
+     * pacing allows the next fragment. Otherwise returns {@link Long#MAX_VALUE}.
      */
     private long sendWithinWindow(Link.Output out, long nowNanos) {
         while (hasWaiting()) {
@@ -269,8 +279,8 @@ final class LinkSender {
     }
 
     /**
-     * Returns whether a fragment asks for an immediate acknowledgement. Each separate acknowledgement wakes this node, so it is asked
-     * for only when the window or the detection of a loss depends on it.
+     * Returns whether a fragment asks for an immediate acknowledgement. Each separate acknowledgement wakes this node,
+     * so a fragment asks for it only when the window or the detection of a loss depends on a quick answer.
      */
     private boolean isUrgent(long nowNanos) {
         return bytesSinceUrgent >= control.windowBytes() / 4 || bytesInFlight >= control.windowBytes()
@@ -280,19 +290,26 @@ final class LinkSender {
     private long probeNanos(long nowNanos) {
         long waitNanos = roundTrip.isMeasured() ? roundTrip.timeoutNanos() : FIRST_PROBE_NANOS;
         if (probes == 0 && nowNanos > lossyUntilNanos) {
-            // The peer may delay its acknowledgement, and its timer may be late by as much again as a round trip varies.
+            // The peer may delay its acknowledgement, so the first probe also waits for that delay. The timeout is
+            // doubled because the peer's timer may fire late.
             waitNanos = 2 * waitNanos + LinkReceiver.ACKNOWLEDGE_NANOS_MAX;
         }
         long doubled = waitNanos << Math.clamp(probes - UNDOUBLED_PROBES + 1L, 0, DOUBLINGS_MAX);
         return Math.max(sentNanos, progressNanos) + Math.max(waitNanos, Math.min(doubled, PROBE_NANOS_MAX));
     }
 
-    /** Returns when {@link #transmit} is next due, as computed by its last call; {@link Long#MAX_VALUE} if nothing waits. */
+    /**
+     * Returns when {@link #transmit} is next due, as computed by its last call; {@link Long#MAX_VALUE} if nothing
+     * waits.
+     */
     long deadlineNanos() {
         return deadlineNanos;
     }
 
-    /** As {@link LinkState#carries}. */
+    /**
+     * Returns whether a message that was queued at the given time may still be on its way, and the peer has answered
+     * lately (see {@link LinkState#carries}).
+     */
     boolean carries(long queuedNanos, long nowNanos) {
         return queue.hasAnyOf(queuedNanos) && !isStalled(nowNanos);
     }

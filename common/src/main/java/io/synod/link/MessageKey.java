@@ -12,8 +12,9 @@ import io.synod.protocol.message.Submit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies a message that a link carries, so that the link can drop a role's repeat of a message that is still in flight. If two
- * different messages get the same key, the effect is no worse than the loss of one message.
+ * Identifies a message that a link carries. If a role repeats a message that is still in flight, the link recognizes
+ * the repeat by its key and drops it. If two different messages get the same key, the effect is no worse than the loss
+ * of one message.
  *
  * @param type the type of the message
  * @param ballot the message's ballot, if it has one
@@ -22,10 +23,16 @@ import org.jspecify.annotations.Nullable;
  */
 record MessageKey(MessageType type, Ballot ballot, long place, long detail) {
 
-    /** The first entry of a submit names its session and numbers, or its nonce, within this many bytes. */
+    /**
+     * How many bytes at the start of a Submit's entries are hashed for its key. These bytes hold the first entry's
+     * session and value numbers, or its nonce.
+     */
     private static final int NAMING_BYTES = 32;
 
-    /** Returns the key of a message that links carry. Returns null for any other message, which never waits behind values. */
+    /**
+     * Returns the key of a message that links carry. Returns null for any other message, because such a message
+     * bypasses the link's queue.
+     */
     static @Nullable MessageKey of(Message message) {
         return switch (message) {
             case Accept it -> new MessageKey(MessageType.ACCEPT, it.ballot(), it.instance(), 0);
@@ -44,7 +51,10 @@ record MessageKey(MessageType type, Ballot ballot, long place, long detail) {
         return (long) entries.length() << Integer.SIZE | Integer.toUnsignedLong(crc);
     }
 
-    /** Replaces the generated hash code with one that is the same in every process, and is fast even before the JIT compiles it. */
+    /**
+     * Replaces the generated hash code with a hash code that is the same in every process, and is fast even before the
+     * JIT compiles it.
+     */
     @Override
     public int hashCode() {
         return Long.hashCode(place ^ detail);

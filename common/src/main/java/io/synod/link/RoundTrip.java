@@ -5,33 +5,37 @@ import io.synod.protocol.codec.LinkFrames;
 import io.synod.role.RoundTripEstimator;
 
 /**
- * Measures the round trip to a peer from echoed timestamps, so a sample never depends on which transmission was answered. Each
- * datagram carries a timestamp from its sender's clock. The peer echoes the newest timestamp once, and adds the time for which it held
- * that timestamp.
+ * Measures the round trip to a peer from echoed timestamps, so a sample never depends on which transmission was
+ * answered. Each datagram carries a timestamp from its sender's clock. The peer echoes the newest timestamp once, and
+ * adds the time that has passed since it received that timestamp.
  *
- * <p>The peer's own timestamp minus the echo is the one-way delay to the peer, plus the unknown offset between the two clocks. A rise
- * of this value shows the queue in that direction alone (as in RFC 6817), so load in the other direction is not mistaken for
- * congestion. Not thread-safe.
+ * <p>The peer's own timestamp minus the echo is the one-way delay to the peer, plus the unknown offset between the two
+ * clocks. A rise of this value shows the queue in that direction alone (as in RFC 6817), so load in the other direction
+ * is not mistaken for congestion. Not thread-safe.
  */
 final class RoundTrip {
 
     private static final long NANOS_PER_MICRO = 1_000;
 
     /**
-     * A timestamp that was held for longer is not echoed, because the clocks may have drifted apart by more than a short round trip.
+     * A timestamp that arrived longer ago than this is not echoed, because the two clocks may meanwhile have drifted
+     * apart by more than a short round trip.
      */
     private static final long HELD_NANOS_MAX = 250_000_000;
 
-    /** A longer sample is ignored, because it comes from a node that was paused and says nothing about the path. */
+    /**
+     * A round-trip sample above this is ignored, because it comes from a node that was paused and says nothing about
+     * the path.
+     */
     private static final long SAMPLE_NANOS_MAX = 2_000_000_000L;
 
-    /** The shortest round trip is remembered for one or two such periods, since paths change. */
+    /** The shortest round trip is forgotten after one or two periods of this length, because paths change. */
     private static final long PERIOD_NANOS = 30_000_000_000L;
 
     /** The resolution of a loop's timers. */
     private static final long GRANULARITY_NANOS = 1_000_000;
 
-    /** Each sample has a weight of one over this number in the smoothed queueing delay. */
+    /** Each new sample has the weight {@code 1 / SMOOTHING} in the smoothed queueing delay. */
     private static final int SMOOTHING = 4;
 
     private final RoundTripEstimator estimator = new RoundTripEstimator();
@@ -55,7 +59,8 @@ final class RoundTrip {
         heldStampMicros = stampMicros;
         heldSinceNanos = nowNanos;
         long sampleNanos = (long) (micros(nowNanos) - echoMicros) * NANOS_PER_MICRO;
-        // Timestamps are rounded and two clocks run at slightly different rates, so a sample can be a little below zero.
+        // Timestamps are rounded and two clocks run at slightly different rates, so a sample can be a little below
+        // zero.
         if (echoMicros != LinkFrames.NO_ECHO && sampleNanos > -GRANULARITY_NANOS && sampleNanos <= SAMPLE_NANOS_MAX) {
             onSample(Math.max(sampleNanos, NANOS_PER_MICRO), nowNanos);
             onDelay(stampMicros - echoMicros);
@@ -65,15 +70,15 @@ final class RoundTrip {
     private void onDelay(int delayMicros) {
         long aboveBaseNanos = (delayMicros - baseMicros) * NANOS_PER_MICRO;
         long bothQueuesNanos = latestNanos - minNanos;
-        // The queue in one direction cannot exceed the queues in both directions together. If it seems to, the clocks have drifted
-        // apart.
+        // The queue in one direction cannot exceed the queues in both directions together. If it seems to, the clocks
+        // have drifted apart.
         long forwardNanos = hasBase ? Math.clamp(aboveBaseNanos, 0, bothQueuesNanos) : 0;
         baseMicros = delayMicros - micros(forwardNanos);
         hasBase = true;
         queueNanos += (forwardNanos - queueNanos) / SMOOTHING;
     }
 
-    /** Forgets the peer's clock, because the peer has restarted and now has a different one. */
+    /** Forgets the peer's clock, because the peer has restarted and now has a different clock. */
     void onRestart() {
         hasBase = false;
         holdsStamp = false;
@@ -109,7 +114,7 @@ final class RoundTrip {
         return estimator.isMeasured();
     }
 
-    /** The smoothed round trip. This method and the ones below return 0 before the first sample. */
+    /** The smoothed round trip. This method and the methods below return 0 before the first sample. */
     long smoothedNanos() {
         return estimator.srttNanos();
     }
@@ -129,7 +134,7 @@ final class RoundTrip {
         return Math.max(smoothedNanos(), latestNanos);
     }
 
-    /** How long an answer that is sent at once may take (RFC 9002, 6.2.1). */
+    /** How long a round trip may take at most if the peer answers at once (RFC 9002, 6.2.1). */
     long timeoutNanos() {
         return isMeasured() ? Math.max(estimator.rtoNanos(), smoothedNanos() + GRANULARITY_NANOS) : 0;
     }

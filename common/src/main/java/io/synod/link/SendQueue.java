@@ -9,8 +9,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The queue of a link's messages, in order and bounded in bytes. A message stays in the queue until all its fragments are
- * acknowledged. It is cut into numbered fragments as these are first sent. Not thread-safe.
+ * The queue of a link's messages, in order and bounded in bytes. A message stays in the queue until all its fragments
+ * are acknowledged. A message is cut into numbered fragments only when the fragments are first sent. Not thread-safe.
  */
 final class SendQueue {
 
@@ -18,8 +18,8 @@ final class SendQueue {
     private static final long BYTES_MAX = 32L << 20;
 
     /**
-     * A link to a client may always queue this much, whatever is queued for other clients, so that slow clients do not starve the
-     * rest.
+     * A link to a client may always queue this many bytes, however much is queued for other clients, so that slow
+     * clients do not starve the other clients.
      */
     private static final long CLIENT_BYTES_MIN = 128 << 10;
 
@@ -28,7 +28,7 @@ final class SendQueue {
 
     private static final long LAG_NANOS = 1_000_000_000L;
 
-    /** The bytes that are counted for a message in addition to its length. */
+    /** The bookkeeping bytes that count against the queue's limit for each message, in addition to its length. */
     private static final int OVERHEAD_BYTES = 256;
 
     /**
@@ -77,7 +77,8 @@ final class SendQueue {
         if (forClient && bytes >= CLIENT_BYTES_MIN && !pool.mayQueueForClient()) {
             return true;
         }
-        // Accepts for a lagging acceptor are dropped, so that it has no long backlog to work through when a quorum needs its vote.
+        // Accepts for a lagging acceptor are dropped, so that it has no long backlog to work through when a quorum
+        // needs its vote.
         return bytes >= BYTES_MAX
                 || key.type() == MessageType.ACCEPT && bytes >= LAG_BYTES && hasAnyOf(nowNanos - LAG_NANOS);
     }
@@ -86,7 +87,10 @@ final class SendQueue {
         return queued.message.length() + (long) OVERHEAD_BYTES;
     }
 
-    /** Marks fragment {@code number} as sent, and returns its message. It must be the lowest number that was never sent. */
+    /**
+     * Marks fragment {@code number} as sent, and returns its message. {@code number} must be the lowest fragment number
+     * that was never sent.
+     */
     Queued send(long number) {
         Queued first = unsent.getFirst();
         if (number + 1 == first.end) {
@@ -105,7 +109,7 @@ final class SendQueue {
         }
     }
 
-    /** Gives up all messages. */
+    /** Drops all messages, and counts them as given up. */
     void clear() {
         pool.counters.messagesGivenUp(all.size());
         unsent.clear();

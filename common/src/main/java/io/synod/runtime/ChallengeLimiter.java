@@ -4,10 +4,10 @@ import io.synod.protocol.Mixing;
 import io.synod.protocol.NodeType;
 
 /**
- * Remembers when each incarnation that is not admitted was last sent a challenge. Each incarnation has its own interval, so an
- * attacker who replays the datagrams of one incarnation cannot keep another incarnation of the same node from being challenged. If two
- * incarnations share a slot, only the newer one is remembered. That can cause an extra challenge, but never suppresses one. Not
- * thread-safe.
+ * Remembers when each incarnation was last sent a challenge, which it must answer before this node acts on its
+ * datagrams. Each incarnation has its own interval, so an attacker who replays the datagrams of one incarnation cannot
+ * keep another incarnation of the same node from being challenged. If two incarnations share a slot, only the newer
+ * incarnation is remembered. That can cause an extra challenge, but never suppresses a challenge. Not thread-safe.
  */
 final class ChallengeLimiter {
 
@@ -31,7 +31,10 @@ final class ChallengeLimiter {
         challengedNanos[slot] = nowNanos;
     }
 
-    /** Notes that an incarnation has responded, so that it may be challenged again at once if it appears at another address. */
+    /**
+     * Notes that an incarnation has responded, so that it may be challenged again at once if it appears at another
+     * address.
+     */
     void responded(NodeType type, int id, long incarnation) {
         long hash = hashOf(type, id, incarnation);
         int slot = slotOf(hash);

@@ -12,13 +12,14 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues and checks the tokens that an unknown incarnation must return. Issued tokens are not stored. A token is a keyed hash
- * (HMAC-SHA256, truncated to 64 bits) of the node's id, its incarnation, the incarnation that is admitted so far, a client's address
- * and the time. The key is a secret of this process.
+ * Issues and checks the tokens that an unknown incarnation must return to be admitted, which means that this node acts
+ * on its datagrams. Issued tokens are not stored. A token is a keyed hash (HMAC-SHA256, truncated to 64 bits) of the
+ * node's id, its incarnation, the node's currently admitted incarnation, a client's address and the time. The key is a
+ * secret of this process.
  */
 final class ChallengeTokens {
 
-    /** A token is valid for at least one such period and at most two. */
+    /** The length of a period. A token is valid in the period in which it was issued, and in the next period. */
     private static final long PERIOD_NANOS = 10_000_000_000L;
 
     private static final int SECRET_BYTES = 32;
@@ -40,8 +41,8 @@ final class ChallengeTokens {
     /**
      * Returns the token for an incarnation at this time.
      *
-     * @param admitted the incarnation of that node that is admitted now, or 0. The token becomes invalid once another incarnation is
-     *     admitted, so a late response of an earlier incarnation cannot displace the new one
+     * @param admitted the incarnation of that node that is admitted now, or 0. The token becomes invalid once another
+     *     incarnation is admitted, so a late response of an earlier incarnation cannot displace the new incarnation
      * @param address a client's address; null for a configured node, which is known by its id at any address
      */
     long tokenFor(

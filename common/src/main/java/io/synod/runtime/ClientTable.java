@@ -7,8 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The admitted clients, by incarnation. The table is consulted for every datagram, so it is a hash table with linear probing. A list
- * also orders the clients by when they last sent something. A full table forgets the client that has been silent for longest.
+ * The clients that have answered this node's challenge, by incarnation. The table is consulted for every datagram, so
+ * it is a hash table with linear probing. A list also orders the clients by when they last sent something. A full table
+ * forgets the client that has been silent for longest.
  */
 final class ClientTable {
 
@@ -27,13 +28,13 @@ final class ClientTable {
         return size;
     }
 
-    /** Returns the client of an incarnation, or null if it is not admitted. */
+    /** Returns the client with the given incarnation, or null if that client is not in the table. */
     @Nullable
     Peer find(long incarnation) {
         return slots[slotOf(incarnation)];
     }
 
-    /** Returns the clients from which a datagram was acted on within the last {@code nanos}, the most recent first. */
+    /** Returns the clients that sent a valid datagram within the last {@code nanos}, the most recently heard first. */
     List<Peer> heardWithin(long nanos, long nowNanos) {
         List<Peer> heard = new ArrayList<>();
         for (Peer client = newest; client != null; client = client.older) {
@@ -52,7 +53,10 @@ final class ClientTable {
         }
     }
 
-    /** Adds a client that is not in the table. If the table is full, the client that has been silent for longest is removed. */
+    /**
+     * Adds a client that is not in the table. If the table is full, the client that has been silent for longest is
+     * removed.
+     */
     Peer add(long incarnation) {
         Peer silent = oldest;
         if (size >= clientsMax && silent != null) {
@@ -73,7 +77,8 @@ final class ClientTable {
         size--;
         int gap = slotOf(client.node.incarnation());
         slots[gap] = null;
-        // Reinsert the clients after the gap, because the removed client may have pushed them out of their own slots.
+        // Reinsert the clients that follow the freed slot, because the removed client may have pushed them out of their
+        // own slots.
         int mask = slots.length - 1;
         for (int slot = (gap + 1) & mask; slots[slot] != null; slot = (slot + 1) & mask) {
             Peer moved = slots[slot];

@@ -1,8 +1,8 @@
 package io.synod.runtime;
 
 /**
- * Receives a store's reports about its commits. The store may report from its own thread or on the loop's thread, even from within
- * {@link Storage#commit}. Each commit is reported once, before the next commit is handed to the store.
+ * Receives a store's reports about its commits. The store may report from its own thread or on the loop's thread, even
+ * from within {@link Storage#commit}. Each commit is reported once, before the next commit is handed to the store.
  */
 public interface CommitReports {
 

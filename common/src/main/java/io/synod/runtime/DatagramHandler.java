@@ -3,7 +3,7 @@ package io.synod.runtime;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 
-/** Takes received datagrams, on the loop's thread. */
+/** Handles received datagrams, on the loop's thread. */
 @FunctionalInterface
 public interface DatagramHandler {
 
@@ -11,7 +11,7 @@ public interface DatagramHandler {
      * Called for each datagram, in the order of arrival.
      *
      * @param datagram the payload, from position to limit; valid only during the call
-     * @param source the address in the packet
+     * @param source the source address of the packet
      * @return whether the datagram was acted on, which means that it is authentic and not a replay
      */
     boolean handle(ByteBuffer datagram, SocketAddress source);

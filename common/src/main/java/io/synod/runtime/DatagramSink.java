@@ -6,14 +6,16 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Sends datagrams. What cannot be sent at once may be dropped, as on any network. */
+/** Sends datagrams. A datagram that cannot be sent at once may be dropped, as on any network. */
 public interface DatagramSink {
 
     /**
-     * Sends a datagram. It is called on the loop's thread and must not block. It must not throw, because an exception fails the node.
+     * Sends a datagram. It is called on the loop's thread and must not block. It must not throw, because an exception
+     * fails the node.
      *
      * @param to the destination
-     * @param learned the address of a client, or of a node that is no member; null for a configured node, whose address the sink knows
+     * @param learned the address from which a client, or a node that is not a member, has sent its datagrams; null for
+     *     a configured node, whose address the sink knows
      * @param datagram the bytes from position to limit, valid only during this call
      */
     void send(NodeId to, @Nullable SocketAddress learned, ByteBuffer datagram);
@@ -23,7 +25,10 @@ public interface DatagramSink {
         return 1 << 20;
     }
 
-    /** Tells the sink that the members have changed, and with them possibly some addresses. Called on the loop's thread. */
+    /**
+     * Tells the sink that the members have changed, so their addresses may have changed too. Called on the loop's
+     * thread.
+     */
     default void use(Memberships memberships) {}
 
     /**

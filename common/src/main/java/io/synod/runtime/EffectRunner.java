@@ -17,22 +17,24 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Writes are added to the next group commit. At most one commit is in flight.
- *   <li>Messages that must wait for durability are queued behind the newest commit. That is the next group if it has any writes, and
- *       otherwise the commit in flight. If there is neither, everything written so far is durable, and the messages are posted at
- *       once. Messages are queued before a commit is handed to storage, because storage may report the commit immediately.
- *   <li>If no commit is in flight, the next group is handed to storage, so that a store with its own thread starts to write before the
- *       network is served.
+ *   <li>Messages that must wait for durability are queued behind the newest commit. The newest commit is the next group
+ *       if it has any writes, and otherwise the commit in flight. If there is neither, everything written so far is
+ *       durable, and the messages are posted at once. Messages are queued before a commit is handed to storage, because
+ *       storage may report the commit immediately.
+ *   <li>If no commit is in flight, the next group is handed to storage, so that a store with its own thread starts to
+ *       write before datagrams are sent.
  *   <li>Messages that need not wait are posted.
  *   <li>Outputs are handed on last, so that a slow or failing receiver of outputs delays neither disk nor network.
  * </ol>
  *
- * <p>After a commit has failed, nothing more is handed to storage, and no message that waits for durability is ever sent. The commit
- * is not retried, because the page cache may show data that the disk lacks.
+ * <p>After a commit has failed, nothing more is handed to storage, and no message that waits for durability is ever
+ * sent. The commit is not retried, because the page cache may show data that the disk lacks.
  *
- * <p>The messages that wait behind a slow commit are bounded in number and in bytes. A backlog begins at half of a bound and ends when
- * only a quarter is left. Roles are told of the backlog, and refuse work that would add to it. Resent messages and reports can still
- * exceed the bound, and then the oldest messages are dropped. That loss is repaired like a loss in the network, by the receivers
- * asking again. For the oldest messages they have most likely asked already, so a new answer is already in the queue. Not thread-safe.
+ * <p>The messages that wait behind a slow commit are bounded in number and in bytes. A backlog begins when the messages
+ * fill half of a bound, and ends when they fill only a quarter. Roles are told of the backlog, and refuse work that
+ * would add to it. Resent messages and reports can still exceed the bound, and then the oldest messages are dropped.
+ * The receivers repair that loss like a loss in the network, by asking again. They have most likely asked again for the
+ * oldest messages already, so a newer answer is in the queue. Not thread-safe.
  */
 final class EffectRunner {
 
@@ -42,7 +44,7 @@ final class EffectRunner {
         void post(NodeId to, Message message);
     }
 
-    /** Is told of commits, in their order. */
+    /** Is notified when each commit begins and when it is durable, in the order of the commits. */
     interface CommitListener {
         void onCommitBegun();
 
@@ -98,8 +100,8 @@ final class EffectRunner {
     }
 
     /**
-     * Returns whether storage expects a call of {@link Storage#commitHere} for the commit in flight. It returns true only once for
-     * each commit, because that call may last longer than a round.
+     * Returns whether storage expects a call of {@link Storage#commitHere} for the commit in flight. This method
+     * returns true only once for each commit, because {@code commitHere} may last longer than a round.
      */
     boolean takeLeftCommit() {
         if (taken == handedOver || !isCommitInFlight() || !storage.leavesCommit()) {
@@ -136,7 +138,10 @@ final class EffectRunner {
         return storageFailure;
     }
 
-    /** Returns the number of the commit that makes all writes so far durable, including those that are still in {@code effects}. */
+    /**
+     * Returns the number of the commit that makes all writes so far durable, including those that are still in
+     * {@code effects}.
+     */
     long commitOf(Effects effects) {
         return nextGroup.isEmpty() && effects.writes().isEmpty() ? handedOver : handedOver + 1;
     }

@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes acceptors of a log that has ended because another log continues it. Such an acceptor appears, for example, when a
- * destroyed acceptor is brought back from a copy. It keeps voting in its old log unless it is told that the log has ended, and most of
- * its messages do not name that log.
+ * Recognizes acceptors that still belong to an ended log. A log has ended when a new log continues it, after a recovery
+ * or a restore. Such an acceptor appears, for example, when a destroyed acceptor is brought back from a copy. It keeps
+ * voting in its old log unless it is told that the log has ended, and most of its messages do not name that log.
  */
 final class EndedLogs {
 
@@ -22,24 +22,24 @@ final class EndedLogs {
     /**
      * Creates the check for one node.
      *
-     * @param continuation what the cluster's log takes over from former logs; null if it takes over nothing
+     * @param continuation the former logs that the cluster's log continues; null if there are none
      */
     EndedLogs(@Nullable Continuation continuation) {
         this.continuation = continuation;
     }
 
     /**
-     * Returns whether a log has ended.
+     * Returns whether a log has ended, which means that a newer log continues it.
      *
-     * @param known the memberships of the node's own log, which name the log that it continues
+     * @param known the memberships of the node's own log, which name the former log that the node's log continues
      */
     boolean include(LogId log, Memberships known) {
         return continuation != null && continuation.ends(log) || log.isKnown() && log.equals(known.continues());
     }
 
     /**
-     * Returns whether the present incarnation of a peer has said, in these messages or earlier, that its store belongs to an ended
-     * log.
+     * Returns whether a peer is an acceptor of an ended log. It is if its present incarnation has named an ended log as
+     * the log of its store, in these messages or in earlier messages.
      */
     boolean includeStoreOf(Peer from, List<Message> messages, Memberships known) {
         boolean any = continuation != null || known.continues().isKnown();

@@ -19,8 +19,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives a {@link Node}, on one thread at a time: drain the socket, take the store's report, run the tasks in the mailbox, end the
- * round, send, and wait for the next datagram or deadline. It never spins, and it sleeps only to let fragments accumulate.
+ * Drives a {@link Node}, on one thread at a time. In each round the loop drains the socket, takes the store's report of
+ * a commit, runs the tasks in the mailbox, ends the node's round, and sends. Then it waits for the next datagram or
+ * deadline. It never spins, and it sleeps only to let fragments accumulate.
  *
  * <pre>
  *   NEW ──run()──▶ RUNNING ──stop()──▶ STOPPED
@@ -29,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  *    └──stop()──▶ STOPPED
  * </pre>
  *
- * The thread that calls {@link #run} drives the node. If that thread runs a commit or a side task that takes long, a second
- * thread takes over the node. All other methods may be called by any thread. A loop runs only once.
+ * The thread that calls {@link #run} drives the node. If that thread runs a commit or a {@link SideTask} that takes
+ * long, a second thread takes over the node. All other methods may be called by any thread. A loop runs only once.
  */
 public final class EventLoop implements Runnable, CommitReports {
 
@@ -45,8 +46,9 @@ public final class EventLoop implements Runnable, CommitReports {
     private static final int TASKS_PER_ROUND_MAX = 256;
 
     /**
-     * The loop rests only if its last drain found at most this many datagrams. A loop that finds more is not being woken too often,
-     * and a rest might overflow its receive buffer.
+     * The loop sleeps to let fragments accumulate only if its last read of the socket found at most this many
+     * datagrams. A loop that finds more datagrams is not being woken too often, and sleeping might overflow its receive
+     * buffer.
      */
     private static final int REST_DATAGRAMS_MAX = 16;
     /** An idle loop runs a round at least this often, so that the time of its last round shows whether it is alive. */
@@ -64,7 +66,7 @@ public final class EventLoop implements Runnable, CommitReports {
     private final int mailboxTasksMax;
     private final ConcurrentLinkedQueue<Mail> mailbox = new ConcurrentLinkedQueue<>();
     private final AtomicInteger mailboxTasks = new AtomicInteger();
-    /** At most one commit is in flight, so one slot is enough and a report is never refused. */
+    /** The store's report that the loop has not handled yet. At most one commit is in flight, so one slot is enough. */
     private final AtomicReference<@Nullable Report> report = new AtomicReference<>();
     private final AtomicReference<State> state = new AtomicReference<>(State.NEW);
     private final CompletableFuture<State> ended = new CompletableFuture<>();
@@ -78,14 +80,14 @@ public final class EventLoop implements Runnable, CommitReports {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private volatile long lastRoundNanos;
     private final AtomicLong rounds = new AtomicLong();
-    /** The time of the current round. Only the driving thread uses this field and the next three. */
+    /** The time of the current round. Only the thread that drives the node uses this field and the next three. */
     private long roundNanos;
     private int received;
     private boolean hasReceived;
 
     private boolean hasSubstitute;
 
-    /** A task that waits for its turn, and the future to complete if it never runs. */
+    /** A task that waits in the mailbox, and the future that fails if the task never runs. */
     private record Mail(LoopTask task, @Nullable CompletableFuture<?> answer) {}
 
     public EventLoop(Node node, Transport transport) {
@@ -111,7 +113,10 @@ public final class EventLoop implements Runnable, CommitReports {
         loopThread.start();
     }
 
-    /** Runs the loop on the calling thread until it is stopped or fails; the transport must be open, and is closed afterwards. */
+    /**
+     * Runs the loop on the calling thread until it is stopped or fails; the transport must be open, and is closed
+     * afterwards.
+     */
     @Override
     public void run() {
         if (!state.compareAndSet(State.NEW, State.RUNNING)) {
@@ -127,7 +132,10 @@ public final class EventLoop implements Runnable, CommitReports {
         }
     }
 
-    /** Drives the node until the loop ends. While the other thread drives the node, this thread waits to take over. */
+    /**
+     * Drives the node until the loop ends. While the loop's other thread drives the node, this thread waits to take
+     * over.
+     */
     private void drive(boolean drives) {
         boolean isHere = drives;
         try {
@@ -142,7 +150,8 @@ public final class EventLoop implements Runnable, CommitReports {
                 }
             }
         } catch (Throwable e) {
-            // Whatever was thrown, no thread drives the node any more, and callers must be able to see that.
+            // Whatever was thrown, no thread drives the node any more, and callers must be able to see that the loop
+            // has failed.
             end(e);
         }
     }
@@ -160,7 +169,7 @@ public final class EventLoop implements Runnable, CommitReports {
 
     private void end(@Nullable Throwable cause) {
         if (isEnded()) {
-            return; // the other thread was driving, and has recorded why the loop ended
+            return; // the loop's other thread has already recorded why the loop ended
         }
         failure = cause;
         state.set(cause == null ? State.STOPPED : State.FAILED);
@@ -189,7 +198,8 @@ public final class EventLoop implements Runnable, CommitReports {
         if (received > 0 || tasks > 0 || reported || roundNanos - node.nextDeadlineNanos() >= 0) {
             return endRound();
         }
-        // The loop waits only after a drain that found nothing, so datagrams that came during the last round are not left waiting.
+        // The loop waits only after it has found the socket empty, so that datagrams that came during the last round
+        // are not delayed.
         await();
         return true;
     }
@@ -199,7 +209,7 @@ public final class EventLoop implements Runnable, CommitReports {
         do {
             node.endRound(roundNanos);
             if (node.isFailed()) {
-                return true; // the unsent datagrams belong to the failed pass; closing the transport drops them
+                return true; // a failed node must send nothing; closing the transport drops the unsent datagrams
             }
             transport.flush();
             rounds.lazySet(rounds.getPlain() + 1);
@@ -211,7 +221,7 @@ public final class EventLoop implements Runnable, CommitReports {
         return false;
     }
 
-    /** Commits on this thread, and returns whether it still drives the node. */
+    /** Performs the commit on this thread, and returns whether this thread still drives the node. */
     private boolean commitHere() {
         leave();
         node.commitHere();
@@ -232,28 +242,32 @@ public final class EventLoop implements Runnable, CommitReports {
     }
 
     /**
-     * Runs a side task after the round, or wakes the task's own thread. If the caller is the loop's thread, the loop runs the task
-     * itself as long as side tasks are quick. In all other cases the task's own thread is woken.
+     * Runs a side task after the round, or wakes the task's own thread. If the caller is the loop's thread, the loop
+     * runs the task itself as long as side tasks are quick. In all other cases the task's own thread is woken.
      */
     public void runOrWake(SideTask task) {
         if (ownership.isHereOrAway()) {
             sideTasks.add(task);
         }
-        // Check again, because the other thread may have taken over and looked at the queue just before the task was added.
+        // Check again, because the loop's other thread may have taken over and looked at the queue just before the task
+        // was added.
         if (!ownership.isHereOrAway() || isEnded()) {
             task.wake();
         }
     }
 
     /**
-     * Must be called before a thread waits for a result of this loop. If the caller is the loop's own thread, inside a side task, the
-     * other thread takes over the node at once.
+     * Must be called before a thread waits for a result of this loop. If the caller is the loop's own thread and is
+     * running a side task, the loop's second thread takes over the node at once, so that the result can be produced.
      */
     public void beforeWaiting() {
         ownership.giveUp();
     }
 
-    /** Sleeps briefly while the next fragments of a long message accumulate in the socket, so that one round takes several. */
+    /**
+     * Sleeps briefly while the next fragments of a long message accumulate in the socket, so that one round takes
+     * several.
+     */
     private void rest() {
         long nanos = node.takeRestNanos();
         if (nanos > 0 && received <= REST_DATAGRAMS_MAX && mailboxTasks.get() == 0 && report.get() == null
@@ -267,7 +281,8 @@ public final class EventLoop implements Runnable, CommitReports {
         long deadlineNanos = node.nextDeadlineNanos();
         long nanos = deadlineNanos == Long.MAX_VALUE ? WAIT_NANOS_MAX
                 : Math.min(deadlineNanos - roundNanos, WAIT_NANOS_MAX);
-        // Set before the check: a thread that adds something after the check sees that it must wake the loop.
+        // The flag is set before the check, so a thread that adds a task or a report after the check sees that it must
+        // wake the loop.
         waiting = true;
         if (mailboxTasks.get() == 0 && report.get() == null && !stopRequested) {
             transport.await(nanos);
@@ -277,8 +292,8 @@ public final class EventLoop implements Runnable, CommitReports {
 
     private boolean onDatagram(ByteBuffer datagram, SocketAddress source) {
         if (!hasReceived) {
-            // Read the clock again. If this thread was descheduled since the last reading, that reading would make round trips seem
-            // too short.
+            // Read the clock again. If this thread was descheduled since the last reading, that reading would make
+            // round trips seem too short.
             hasReceived = true;
             roundNanos = nanoClock.getAsLong();
         }
@@ -329,8 +344,8 @@ public final class EventLoop implements Runnable, CommitReports {
     /**
      * Runs a call on the loop's thread.
      *
-     * @return what the call returned; completed exceptionally by {@link LoopUnavailableException} when the mailbox is
-     *         full or the loop has ended, or by what the call threw
+     * @return a future of the call's result. It fails with {@link LoopUnavailableException} if the mailbox is full or
+     *     the loop has ended, and with the call's own exception if the call throws
      */
     public <T extends @Nullable Object> CompletableFuture<T> call(LoopCall<T> call) {
         CompletableFuture<T> answer = new CompletableFuture<>();
@@ -346,16 +361,18 @@ public final class EventLoop implements Runnable, CommitReports {
         try {
             answer.complete(call.call(nowNanos, effects));
         } catch (RuntimeException | Error e) {
-            // The exception reaches both the caller and the node. The node treats it like any other broken invariant.
+            // The exception reaches both the caller and the node. The node treats the exception like any other broken
+            // invariant.
             answer.completeExceptionally(e);
             throw e;
         }
     }
 
     /**
-     * As {@link #call(LoopCall)}, and waits for the answer. Not to be called on the loop's thread.
+     * Runs a call like {@link #call(LoopCall)}, and waits for its result. Must not be called on the loop's thread.
      *
-     * @throws LoopUnavailableException when the loop did not answer in time, is full, has ended, or the call threw
+     * @throws LoopUnavailableException if the loop did not answer in time, its mailbox is full, it has ended, or the
+     *     call threw
      */
     public <T extends @Nullable Object> T call(LoopCall<T> call, long timeoutNanos) {
         if (ownership.isHere()) {
@@ -458,14 +475,14 @@ public final class EventLoop implements Runnable, CommitReports {
     }
 
     /**
-     * Runs an action on the loop's thread when the loop ends. If the loop has already ended, the action runs at once on the calling
-     * thread. The action must not block.
+     * Runs an action on the loop's thread when the loop ends. If the loop has already ended, the action runs at once on
+     * the calling thread. The action must not block.
      */
     public void whenEnded(Runnable action) {
         var unused = ended.thenRun(action);
     }
 
-    /** Waits until the loop has ended; returns false if it has not in time. */
+    /** Waits until the loop has ended, and returns false if the timeout passes first. */
     public boolean awaitEnd(long timeoutNanos) throws InterruptedException {
         try {
             var unused = ended.get(timeoutNanos, TimeUnit.NANOSECONDS);
@@ -477,7 +494,7 @@ public final class EventLoop implements Runnable, CommitReports {
         }
     }
 
-    /** {@linkplain Threads#awaitEnd Waits} for the threads that the loop has started, once it has ended. */
+    /** {@linkplain Threads#awaitEnd Waits} for the loop's threads to end. Call it after the loop has ended. */
     public void awaitThreads() {
         threads.forEach(Threads::awaitEnd);
     }
@@ -491,7 +508,7 @@ public final class EventLoop implements Runnable, CommitReports {
         return s == State.STOPPED || s == State.FAILED;
     }
 
-    /** Returns why the loop failed; null while it has not. */
+    /** Returns why the loop failed, or null if it has not failed. */
     public @Nullable Throwable failure() {
         return failure;
     }

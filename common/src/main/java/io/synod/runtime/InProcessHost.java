@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host in a network that exists only inside one process. The nodes that are attached to the hosts of one such network exchange
- * datagrams in memory, without a socket. Tests can partition and pause hosts. Thread-safe.
+ * A host in a network that exists only inside one process. The nodes that are attached to the hosts of one such network
+ * exchange datagrams in memory, without a socket. Tests can partition and pause hosts. Thread-safe.
  */
 public final class InProcessHost {
 
@@ -33,7 +33,7 @@ public final class InProcessHost {
     }
 
     /**
-     * Returns the transport of a node at this host.
+     * Attaches a node to this host, and returns the node's transport.
      *
      * @param socket carries the datagrams to and from all nodes outside the network; null if there are none
      */
@@ -54,7 +54,10 @@ public final class InProcessHost {
         return nodes.get(node);
     }
 
-    /** Puts this host on a side of a partition. It reaches only hosts on the same side; at first all are on side 0. */
+    /**
+     * Puts this host on one side of a network partition. A host reaches only the hosts on the same side. At first all
+     * hosts are on side 0.
+     */
     public void moveTo(int newSide) {
         side = newSide;
     }
@@ -71,7 +74,7 @@ public final class InProcessHost {
         }
     }
 
-    /** Lets halted loops go on. A loop must be resumed before it can stop. */
+    /** Lets the paused loops continue. A loop must be resumed before it can stop. */
     public synchronized void resume() {
         CompletableFuture<Boolean> ended = pause;
         pause = null;

@@ -13,15 +13,19 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transport of a node at an {@link InProcessHost}. Datagrams for nodes of the same network go into their queues, and all
- * others through the node's socket, if it has one. A full queue drops datagrams, as a full receive buffer does.
+ * The transport of a node at an {@link InProcessHost}. Datagrams for nodes of the same network go into the queues of
+ * those nodes. All other datagrams go through this node's socket, if the node has a socket. A full queue drops
+ * datagrams, as a full receive buffer does.
  */
 final class InProcessTransport implements Transport {
 
     private static final int QUEUE_BYTES_MAX = 8 << 20;
     private static final int RECEIVED_TOGETHER_MAX = 256;
 
-    /** The address of a node in the in-process network. Each transport has exactly one, so addresses are compared by identity. */
+    /**
+     * The address of a node in the in-process network. Each transport has exactly one address object, so addresses are
+     * compared by identity.
+     */
     private static final class Address extends SocketAddress {
 
         private static final long serialVersionUID = 1L;
@@ -119,7 +123,8 @@ final class InProcessTransport implements Transport {
 
     @Override
     public void await(long nanosMax) throws IOException {
-        // Set before the check: a sender that adds a datagram after the check sees that it must wake this loop.
+        // The field is set before the check, so a sender that adds a datagram after the check sees that it must wake
+        // this loop.
         waiting = Thread.currentThread();
         if (queue.isEmpty() && socket != null) {
             socket.await(nanosMax);

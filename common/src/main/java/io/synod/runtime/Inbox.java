@@ -28,17 +28,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks received datagrams and passes their messages on. The checks run in this order: the header, the checksum or seal (see
- * {@link Seals}), the sender (see {@link PeerGuard}), the whole contents, and the sender's right to send each message. A datagram that
- * fails a check is dropped and counted by reason. No message is acted on, and no fragment is kept, until the whole datagram has
- * passed. Not thread-safe.
+ * Checks received datagrams and passes their messages on. The checks run in this order: the header, the checksum or
+ * seal (see {@link Seals}), the sender (see {@link PeerGuard}), the whole contents, and the sender's right to send each
+ * message. A datagram that fails a check is dropped and counted by reason. No message is acted on, and no fragment is
+ * kept, until the whole datagram has passed. Not thread-safe.
  */
 final class Inbox {
 
-    /** An incomplete message is dropped after this long without a fragment, because by then no sender is still repeating it. */
+    /**
+     * An incomplete message is dropped after this long without a fragment, because by then no sender is still repeating
+     * it.
+     */
     private static final long FRAGMENTS_UNTOUCHED_NANOS_MAX = 10_000_000_000L;
 
-    /** An upper bound on the size of a report, which is the longest message that a learner sends. */
+    /** An upper bound on the size of a Report message, which is the longest message that a learner sends. */
     private static final int REPORT_BYTES_MAX = 2_048;
 
     private final NodeType self;
@@ -82,7 +85,7 @@ final class Inbox {
         this.rules = rules;
     }
 
-    /** Returns whether the datagram was acted on. */
+    /** Checks and handles a datagram, and returns whether its messages were acted on. */
     boolean receive(ByteBuffer datagram, SocketAddress source, long nowNanos) {
         counters.countReceived();
         RejectReason rejected = judge(datagram, source, nowNanos);
@@ -139,7 +142,10 @@ final class Inbox {
         }
     }
 
-    /** Sends the memberships to a node that none of them names. That node may have been removed while it was down (rule M24). */
+    /**
+     * Sends the memberships to a sender that is neither configured nor a member. The sender may have been removed while
+     * it was down (rule M24).
+     */
     private void tellStranger(Peer from, List<Message> messages) {
         counters.countRejected(RejectReason.SENDER_ID);
         for (Message message : messages) {
@@ -151,9 +157,9 @@ final class Inbox {
     }
 
     /**
-     * Compares the sender's membership number with this node's, and returns whether the sender's messages may be acted on. If the
-     * sender knows a newer membership, its messages may depend on that membership, so none is acted on until this node knows the
-     * membership too (rule M3).
+     * Compares the sender's membership number with this node's, and returns whether the sender's messages may be acted
+     * on. If the sender knows a newer membership, its messages may depend on that membership, so no message is acted on
+     * until this node knows the membership too (rule M3).
      */
     private boolean isOfKnownMembership(Peer from, List<Message> messages, long nowNanos) {
         int senders = reader.membershipNumber();
@@ -176,9 +182,10 @@ final class Inbox {
     }
 
     /**
-     * Adopts the memberships of an update if they are newer and credible. An acceptor that is still forming a log believes only
-     * another acceptor that a log already exists, because other nodes may remember a log that is gone. A client keeps running while
-     * its cluster recovers, so it also adopts the memberships of a log that continues its own log.
+     * Adopts the memberships of an update if they are newer and credible. While an acceptor is still forming a log,
+     * only another acceptor can convince it that a log already exists, because other nodes may remember a log that is
+     * gone. A client keeps running while its cluster recovers, so it also adopts the memberships of a log that
+     * continues its own log.
      */
     private void adopt(Peer from, MembershipUpdate update, long nowNanos) {
         Memberships known = node.memberships();
@@ -191,7 +198,10 @@ final class Inbox {
         }
     }
 
-    /** Returns the {@linkplain Link#restNanos rest} that the last datagram of a link allows, and resets it to 0. */
+    /**
+     * Returns how long the loop may {@linkplain Link#restNanos sleep} to let more fragments arrive, as computed when
+     * the last fragment arrived over a link. The call resets that time to 0.
+     */
     long takeRestNanos() {
         long nanos = restNanos;
         restNanos = 0;
@@ -229,10 +239,10 @@ final class Inbox {
     }
 
     /**
-     * Handles a datagram from an admitted sender whose protocol level this build does not speak. If the sender knows a newer
-     * membership, this node stops, because anything that it did could be wrong. Otherwise this node answers any challenge. If the
-     * sender knows an older membership, this node also sends it the newest one, so that the sender can find out whether it must stop
-     * (rule M18).
+     * Handles a datagram whose sender has answered a challenge but uses a protocol level that this build does not
+     * speak. If the sender knows a newer membership, this node stops, because anything that it did could be wrong.
+     * Otherwise this node answers any challenge. If the sender knows an older membership, this node also sends the
+     * newest membership, so that the sender can find out whether it must stop (rule M18).
      */
     private RejectReason judgeOtherLevel() {
         int senders = reader.membershipNumber();
@@ -278,8 +288,8 @@ final class Inbox {
     }
 
     /**
-     * Rejects fragments of a message that is longer than this type of sender may send. A fragment does not name the type of its
-     * message, so only the length can be checked.
+     * Rejects fragments of a message that is longer than this type of sender may send. A fragment does not name the
+     * type of its message, so only the length can be checked.
      */
     private @Nullable RejectReason judgeFragments() {
         for (int i = 0; i < reader.fragmentCount(); i++) {
@@ -318,7 +328,10 @@ final class Inbox {
         return ballot.proposerId() == reader.senderId() && ballot.incarnation() == reader.incarnation();
     }
 
-    /** Takes the response to a challenge, or else sends a challenge. Returns null if the sender is admitted now. */
+    /**
+     * Admits the sender if its datagram has a valid response to a challenge, and otherwise challenges the sender.
+     * Returns null if the sender is now admitted, and otherwise the reason for rejecting the datagram.
+     */
     private @Nullable RejectReason admit(SocketAddress source, long nowNanos) {
         RejectReason rejected = RejectReason.NOT_ADMITTED;
         Challenge received = null;
@@ -330,8 +343,8 @@ final class Inbox {
                 if (rejected == null) {
                     return null;
                 }
-                // A node that is probed for the first time answers before it is admitted, so its token is not counted as a wrong
-                // token.
+                // Before a change of members, the leader probes nodes with challenges of its own. A node may answer
+                // such a probe before it is admitted, and that answer must not be counted as a wrong token.
                 rejected = Challenge.isProbe(response.token()) ? RejectReason.NOT_ADMITTED : rejected;
             } else if (message instanceof Challenge challenge) {
                 received = challenge;
@@ -371,8 +384,8 @@ final class Inbox {
     }
 
     /**
-     * Passes a probe, or the response to a probe, to the roles. An admission token needs no further handling, because it has already
-     * taken effect or was not needed.
+     * Passes a challenge or a response to the roles if it belongs to a probe, by which the leader checks that a node is
+     * reachable. Any other token serves only to admit a sender, and needs no further handling.
      */
     private void deliverProbe(Peer from, Message message, long token, long nowNanos) {
         if (Challenge.isProbe(token) && from.node.type() != NodeType.CLIENT) {

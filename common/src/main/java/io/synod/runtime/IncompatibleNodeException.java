@@ -7,8 +7,8 @@ import io.synod.protocol.membership.Memberships;
 import java.io.Serial;
 
 /**
- * Thrown when a node cannot take part in the cluster's log, because it would behave differently from the other nodes. The node stops
- * before it acts on anything.
+ * Thrown when a node cannot take part in the cluster's log, because it would behave differently from the other nodes.
+ * The node stops before it acts on anything.
  */
 public final class IncompatibleNodeException extends RuntimeException {
 
@@ -38,7 +38,7 @@ public final class IncompatibleNodeException extends RuntimeException {
                 + ": give every service the same value");
     }
 
-    /** Returns only the message, which is what health reports, logs and commands show. */
+    /** Returns only the message, because health reports, logs and commands show this text to operators. */
     @Override
     @SuppressWarnings("OverrideThrowableToString") // operators must not see the class name
     public String toString() {

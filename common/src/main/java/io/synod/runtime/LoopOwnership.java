@@ -7,24 +7,26 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks which thread drives a node. Only one thread drives at a time, and it may leave the node to run a commit or a side task. If
- * that thread does not return soon, another thread takes over. Otherwise the node would be silent while its disk is slow, and its
- * peers would consider it dead.
+ * Tracks which thread drives a node. Only one thread drives at a time, and it may leave the node to run a commit or a
+ * side task. If that thread does not return soon, another thread takes over. Otherwise the node would be silent while
+ * its disk is slow, and its peers would consider it dead.
  */
 final class LoopOwnership {
 
     private static final long AWAY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
     /**
-     * How often the waiting thread checks whether to take over. The node may stay silent for this long in addition to
-     * {@code AWAY_NANOS_MAX}, and the sum is little more than one heartbeat interval.
+     * How often the waiting thread checks whether to take over. The node may stay silent for this long plus
+     * {@code AWAY_NANOS_MAX}, which together is little more than one heartbeat interval.
      */
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
-    /** Replaces the driving thread in {@code holder} while that thread is away. */
+    /**
+     * The value of {@code holder} while the driving thread is away, which means that it runs a commit or a side task.
+     */
     private record Away(Thread thread, long sinceNanos) {}
 
     private final LongSupplier nanoClock;
-    /** The driving thread, or an {@link Away}. */
+    /** The thread that drives the node, or an {@link Away} while that thread runs a commit or a side task. */
     private final AtomicReference<@Nullable Object> holder = new AtomicReference<>();
     private volatile @Nullable Thread substitute;
     private volatile boolean ended;
@@ -38,14 +40,17 @@ final class LoopOwnership {
         holder.set(Thread.currentThread());
     }
 
-    /** Marks the calling thread as away. Until it returns, the other thread may take over the node. */
+    /**
+     * Marks the calling thread as away, before it runs a commit or a side task. Until it returns, the loop's other
+     * thread may take over the node.
+     */
     void leave() {
         holder.set(new Away(Thread.currentThread(), nanoClock.getAsLong()));
     }
 
     /**
-     * Returns whether the calling thread drives the node. If the thread was away, this call takes the node back, unless the other
-     * thread has taken over.
+     * Returns whether the calling thread drives the node. If the thread had left the node for a commit or a side task,
+     * this call takes the node back, unless the loop's other thread has taken over.
      */
     boolean isHere() {
         Thread self = Thread.currentThread();
@@ -54,13 +59,13 @@ final class LoopOwnership {
                 || (held instanceof Away away && away.thread == self && holder.compareAndSet(held, self));
     }
 
-    /** Returns whether the calling thread drives the node, or is away and has not been replaced yet. */
+    /** Returns whether the calling thread drives the node, or has left the node and has not been replaced yet. */
     boolean isHereOrAway() {
         Object held = holder.get();
         return (held instanceof Away away ? away.thread : held) == Thread.currentThread();
     }
 
-    /** If the calling thread is away, makes the other thread take over at once. */
+    /** Makes the loop's other thread take over at once, if the calling thread has left the node for other work. */
     void giveUp() {
         if (holder.get() instanceof Away away && away.thread == Thread.currentThread()
                 && holder.compareAndSet(away, new Away(away.thread, away.sinceNanos - 2 * AWAY_NANOS_MAX))) {
@@ -68,7 +73,10 @@ final class LoopOwnership {
         }
     }
 
-    /** Waits until the driving thread has been away for too long, and takes over the node. Returns false if the loop ends first. */
+    /**
+     * Waits until the driving thread has been away for too long, and takes over the node. Returns false if the loop
+     * ends first.
+     */
     boolean awaitTurn() {
         substitute = Thread.currentThread();
         while (!ended) {

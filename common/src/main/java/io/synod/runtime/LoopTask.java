@@ -7,10 +7,10 @@ import io.synod.role.Effects;
 public interface LoopTask {
 
     /**
-     * Called on the loop's thread. An exception fails the node, since it may come from a role.
+     * Called on the loop's thread. An exception fails the node, because the exception may come from a role.
      *
      * @param nowNanos the time of the round
-     * @param effects records the effects of the call, carried out at the end of the round
+     * @param effects records the task's effects, which are carried out at the end of the round
      */
     void run(long nowNanos, Effects effects);
 }

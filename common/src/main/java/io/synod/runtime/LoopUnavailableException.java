@@ -2,7 +2,10 @@ package io.synod.runtime;
 
 import org.jspecify.annotations.Nullable;
 
-/** The loop did not run a call, because its mailbox is full, or because it is too slow, has stopped or has failed. */
+/**
+ * Thrown when a loop did not run a call, because its mailbox is full or the loop is too slow, has stopped or has
+ * failed.
+ */
 public final class LoopUnavailableException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

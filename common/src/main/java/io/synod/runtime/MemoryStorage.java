@@ -4,8 +4,8 @@ import io.synod.role.Write;
 import java.util.List;
 
 /**
- * The storage of a process that keeps everything in memory. A commit counts as durable as soon as it is handed over. The written state
- * exists only in the role itself, and is lost with the process (rule S10 states the consequences).
+ * The storage of a process that keeps everything in memory. A commit counts as durable at once. The written state
+ * exists only in the role itself, and is lost with the process (so by rule S10 a restarted acceptor no longer votes).
  */
 public final class MemoryStorage implements StorageEngine {
 

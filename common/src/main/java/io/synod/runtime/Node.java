@@ -23,21 +23,24 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process on the network. It checks the datagrams that it receives, gives their messages to its roles, and carries out the effects
- * that the roles record. It owns no thread and reads no clock. A loop calls it, on one thread at a time, with times that never
- * decrease.
+ * A process on the network. It checks the datagrams that it receives, gives their messages to its roles, and carries
+ * out the effects that the roles record. It owns no thread and reads no clock. A loop calls it, on one thread at a
+ * time, with times that never decrease.
  *
- * <p>A loop calls {@link #start} once. In each round it then makes any number of calls to {@link #receive}, {@link #execute},
- * {@link #committed} and {@link #commitFailed}, and calls {@link #endRound} no later than {@link #nextDeadlineNanos}.
+ * <p>A loop calls {@link #start} once. In each round it then makes any number of calls to {@link #receive},
+ * {@link #execute}, {@link #committed} and {@link #commitFailed}, and calls {@link #endRound} no later than
+ * {@link #nextDeadlineNanos}.
  *
- * <p>The end of a round consists of one or more passes. In a pass, each role ends its round, and the effects of all roles are carried
- * out. If the node's roles have sent messages to each other, these messages are delivered and another pass follows. An exception from
- * a role means that a rule is broken. Then no effect of that pass is carried out, no datagram of the round is sent, and the node does
- * nothing more.
+ * <p>The end of a round consists of one or more passes. In a pass, each role ends its round, and the effects of all
+ * roles are carried out. If the node's roles have sent messages to each other, these messages are delivered and another
+ * pass follows. An exception from a role means that a rule is broken. Then no effect of that pass is carried out, no
+ * datagram of the round is sent, and the node does nothing more.
  */
 public final class Node {
 
-    /** How many passes a round has at most while roles of the node send each other messages. */
+    /**
+     * The most passes in one round. A further pass is needed whenever the node's roles have sent each other messages.
+     */
     private static final int PASSES_MAX = 16;
 
     private final NodeSettings settings;
@@ -56,7 +59,7 @@ public final class Node {
     private final Inbox inbox;
     private final EffectRunner runner;
     private volatile Memberships memberships;
-    /** The number of the commit that makes durable the state on which the current memberships are based. */
+    /** The number of the commit that must be durable before the current memberships may be sent to a peer. */
     private long membershipsCommit;
     private final ArrayDeque<Message> local = new ArrayDeque<>();
 
@@ -71,8 +74,9 @@ public final class Node {
     /**
      * Creates a node that is not started.
      *
-     * @param roles the roles it hosts, no two of one type
-     * @param random draws the secret for the tokens of challenges; it must be unpredictable wherever forgery matters
+     * @param roles the roles that the node hosts, at most one of each type
+     * @param random draws the secret for the tokens of challenges; it must be unpredictable if anyone could forge
+     *     datagrams
      */
     public Node(
             NodeSettings settings,
@@ -111,7 +115,7 @@ public final class Node {
         this.runner = new EffectRunner(storage, outputs, this::post, commitListener(), settings.bounds(), counters);
     }
 
-    /** Called once, before anything else. */
+    /** Starts the roles. It must be called once, before any other method. */
     public void start(long nowNanos) {
         useTime(nowNanos);
         try {
@@ -127,11 +131,12 @@ public final class Node {
     }
 
     /**
-     * Takes a datagram. Whatever its bytes are, this throws nothing: what is not valid is dropped and counted.
+     * Handles a received datagram. This method never throws, whatever the bytes are. Invalid input is dropped and
+     * counted.
      *
-     * @param datagram the bytes from position to limit; not kept
-     * @param source where it came from; addresses are compared by {@code equals} and {@code toString}
-     * @return whether it was acted on
+     * @param datagram the bytes from position to limit; the node does not keep the buffer
+     * @param source the datagram's source address; addresses are compared by {@code equals} and {@code toString}
+     * @return whether the datagram was acted on
      */
     public boolean receive(ByteBuffer datagram, SocketAddress source, long nowNanos) {
         if (isDead()) {
@@ -159,7 +164,10 @@ public final class Node {
         }
     }
 
-    /** Ends a round. Timers fire, messages between the node's roles are delivered, and all recorded effects are carried out. */
+    /**
+     * Ends a round. Timers fire, messages between the node's roles are delivered, and all recorded effects are carried
+     * out.
+     */
     public void endRound(long nowNanos) {
         if (isDead()) {
             return;
@@ -191,9 +199,9 @@ public final class Node {
         counters.publishWaiting(runner.waitingMessages(), runner.waitingBytes());
     }
 
-    /** Makes all roles use the memberships that one of them has recorded. */
+    /** If a role has recorded new memberships in its effects, switches the node and all its roles to them. */
     private void adoptRecorded(long nowNanos) {
-        // Loop, because a role that is told of new memberships may in turn record still newer ones.
+        // Loop, because a role that is told of new memberships may in turn record still newer memberships.
         for (Memberships recorded = effects.memberships(); recorded != null; recorded = effects.memberships()) {
             effects.adopted();
             adopt(recorded, nowNanos);
@@ -207,8 +215,9 @@ public final class Node {
 
     /** Switches the node to new memberships, both for the datagrams that it sends and for its roles. */
     void adopt(Memberships recorded, long nowNanos) {
-        // The first change of members makes the leader's lists apply to all nodes. So a proposer also keeps the proposers and learners
-        // that the acceptors list.
+        // Each node has its own lists of proposers and learners until the first change of members, which makes the
+        // leader's lists apply to all nodes. A proposer therefore adds the proposers and learners that the acceptors
+        // list, so that the change does not remove them.
         Memberships newMemberships = recorded.withOwn(settings.type() == NodeType.PROPOSER
                 ? settings.layout().withProposersAndLearnersOf(recorded.newest().layout())
                 : settings.layout());
@@ -218,12 +227,13 @@ public final class Node {
         }
         if (newest.number() == 1 && newest.layout().acceptorIds().equals(settings.layout().acceptorIds())
                 && !newest.quorums().equals(settings.quorums())) {
-            // The log may have been formed with other quorums than this node's. Counting by different quorums would break rules S4 and
-            // S6.
+            // The log may have been formed with other quorums than this node's. Counting by different quorums would
+            // break rules S4 and S6.
             throw IncompatibleNodeException.ofQuorums(newest.quorums(), settings.quorums());
         }
         Continuation configured = settings.continuation();
-        // If the log continues no other log, checking its first known membership is enough, because later ones add no information.
+        // If the log continues no former log, it is enough to compare the configuration with the first membership that
+        // this node learns, because later memberships add no information.
         boolean wasJudged = memberships.number() > 0 && memberships.logId().equals(newMemberships.logId())
                 && !newMemberships.continues().isKnown();
         if (configured != null && settings.type() != NodeType.CLIENT && newest.number() > 0 && !wasJudged
@@ -240,14 +250,15 @@ public final class Node {
         }
         membershipsCommit = runner.commitOf(effects);
         if (changed) {
-            // Announce the memberships before any further message, because a peer that does not know them would drop that message.
+            // Announce the memberships before any further message, because a peer that does not know them would drop
+            // that message.
             guard.forEachConfigured(this::tellMemberships);
         }
     }
 
     /**
-     * Starts to receive from and send to a node that is about to be added, although no membership names it yet. Called on the loop's
-     * thread.
+     * Starts to receive from and send to a node that is about to be added, although no membership names it yet. Called
+     * on the loop's thread.
      *
      * @param address the node's UDP address as {@code host:port}; empty to use the address in this node's configuration
      */
@@ -257,8 +268,8 @@ public final class Node {
     }
 
     /**
-     * Sends this node's memberships to a peer, but only once they would survive a restart of this node, because the peer relies on
-     * them permanently (rule S2).
+     * Sends this node's memberships to a peer, but only once they would survive a restart of this node, because the
+     * peer relies on the memberships permanently (rule S2).
      */
     void tellMemberships(Peer peer) {
         if (runner.isDurable(membershipsCommit)) {
@@ -307,8 +318,8 @@ public final class Node {
     }
 
     /**
-     * Returns whether the loop must now call {@link #commitHere}. The loop asks after it has sent the datagrams of the round. The
-     * result is true at most once for each commit.
+     * Returns whether the loop must now call {@link #commitHere}. The loop asks after it has sent the datagrams of the
+     * round. The result is true at most once for each commit.
      */
     public boolean takeLeftCommit() {
         return !isDead() && runner.takeLeftCommit();
@@ -324,7 +335,9 @@ public final class Node {
         report(() -> runner.committed(number), nowNanos);
     }
 
-    /** Storage reports that a commit failed. The node never again sends a message that states a promise or an accept. */
+    /**
+     * Storage reports that a commit failed. The node never again sends a message that states a promise or an accept.
+     */
     public void commitFailed(long number, Throwable cause, long nowNanos) {
         report(() -> runner.commitFailed(number, cause), nowNanos);
     }
@@ -335,7 +348,7 @@ public final class Node {
         }
         useTime(nowNanos);
         if (inRound) {
-            report.run(); // endRound catches any exception, and fails the node
+            report.run(); // the running endRound() catches any exception, and fails the node
             return;
         }
         try {
@@ -362,8 +375,8 @@ public final class Node {
     }
 
     /**
-     * Returns how many nanoseconds the loop may leave datagrams waiting, because a long message is arriving over a slow network. The
-     * call resets that time to 0.
+     * Returns how many nanoseconds the loop may sleep before it reads again, because the fragments of a long message
+     * are arriving over a slow network. The call resets that time to 0.
      */
     public long takeRestNanos() {
         return inbox.takeRestNanos();
@@ -402,8 +415,8 @@ public final class Node {
     }
 
     /**
-     * Returns how long ago a datagram of a configured node was last acted on, in nanoseconds; {@link Long#MAX_VALUE} if none ever
-     * was. May be called by any thread.
+     * Returns how many nanoseconds ago this node last acted on a datagram from a configured node;
+     * {@link Long#MAX_VALUE} if it never has. May be called by any thread.
      */
     public long silentNanos(NodeId configured, long nowNanos) {
         Peer peer = configured.type() == NodeType.CLIENT ? null : guard.find(configured);
@@ -423,8 +436,8 @@ public final class Node {
     }
 
     /**
-     * Returns the id of the key with which a configured node sealed its last datagram that was acted on, or 0 if there is no such key.
-     * May be called by any thread.
+     * Returns the id of the key that sealed the last valid datagram from a configured node, or 0 if there is no such
+     * key. May be called by any thread.
      */
     public int keyIdOf(NodeId configured) {
         Peer peer = configured.type() == NodeType.CLIENT ? null : guard.find(configured);
@@ -432,8 +445,8 @@ public final class Node {
     }
 
     /**
-     * Returns the addresses of the clients that were heard in the last three seconds and do not speak the highest protocol
-     * level of this node. Called on the loop's thread.
+     * Returns the addresses of the clients that were heard in the last three seconds and do not speak the highest
+     * protocol level of this node. Called on the loop's thread.
      */
     public List<String> olderClients(long nowNanos) {
         return guard.olderClients(nowNanos);
@@ -469,8 +482,8 @@ public final class Node {
         if (!to.equals(self)) {
             outbox.post(to, message);
         } else if (message != lastLocal) {
-            // A message for several roles of this node is recorded once for each role. It is queued only once, because delivery gives
-            // it to all of those roles.
+            // A message for several roles of this node is recorded once for each role. It is queued only once, because
+            // delivery gives it to all of those roles.
             lastLocal = message;
             if (local.size() < settings.bounds().localMessagesMax()) {
                 local.addLast(message);
@@ -481,7 +494,7 @@ public final class Node {
     }
 
     private void deliverLocal(long nowNanos) {
-        // Answers are recorded in effects and delivered in the next pass.
+        // The roles' answers to these messages are recorded in effects and delivered in the next pass.
         for (int left = local.size(); left > 0; left--) {
             deliver(selfAsSender, local.removeFirst(), nowNanos);
         }

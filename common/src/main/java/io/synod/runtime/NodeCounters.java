@@ -5,8 +5,8 @@ import io.synod.protocol.codec.RejectReason;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * The counters of a node. The loop's thread writes them, and any thread may read them. They only rise, except for the gauges
- * {@link #waitingMessages} and {@link #waitingBytes}, which are published at the end of each round.
+ * The counters of a node. The loop's thread writes them, and any thread may read them. They only rise, except for the
+ * gauges {@link #waitingMessages} and {@link #waitingBytes}, which are published at the end of each round.
  */
 public final class NodeCounters {
 
@@ -39,7 +39,7 @@ public final class NodeCounters {
         return get(DATAGRAMS_SENT);
     }
 
-    /** Messages from other nodes given to a role. */
+    /** Messages from other nodes that were given to a role. */
     public long messagesReceived() {
         return get(MESSAGES_RECEIVED);
     }
@@ -79,7 +79,7 @@ public final class NodeCounters {
         return get(LINK_BYTES_REPEATED);
     }
 
-    /** Messages that links have given up, because too much waited or the peer was silent or restarted. */
+    /** Messages that links have dropped, because too many bytes were queued or the peer was silent or had restarted. */
     public long linkGivenUp() {
         return get(LINK_GIVEN_UP);
     }
@@ -99,12 +99,12 @@ public final class NodeCounters {
         return get(COMMITS);
     }
 
-    /** Datagrams that were acted on, but were sealed with a different key from the one that this node seals with. */
+    /** Valid datagrams that were sealed with a different key from the key that this node seals with. */
     public long underOtherKey() {
         return get(OTHER_KEY);
     }
 
-    /** Datagrams, or messages in them, rejected for a reason. */
+    /** Datagrams, or messages in them, that were rejected for the given reason. */
     public long rejected(RejectReason reason) {
         return get(index(reason));
     }
@@ -187,7 +187,7 @@ public final class NodeCounters {
         counters.setOpaque(WAITING_BYTES, bytes);
     }
 
-    @SuppressWarnings("EnumOrdinal") // an index within this process only
+    @SuppressWarnings("EnumOrdinal") // the ordinal is only an array index, and is never stored or sent
     private static int index(RejectReason reason) {
         return FIXED + reason.ordinal();
     }

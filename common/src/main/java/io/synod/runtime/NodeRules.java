@@ -3,12 +3,15 @@ package io.synod.runtime;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.membership.Memberships;
 
-/** The decisions that the safety of a node rests on, one method each, so that a test can break each on purpose. */
+/**
+ * The decisions that the safety of a node depends on. Each decision is a method, so that a test can override it to
+ * break the rule on purpose.
+ */
 class NodeRules {
 
     /**
-     * Returns whether a node acts on a sender's messages. It does not while the sender knows a newer membership, because the messages
-     * may depend on that membership (rule M3).
+     * Returns whether a node acts on a sender's messages. The node ignores them while the sender knows a newer
+     * membership, because the messages may depend on that membership (rule M3).
      *
      * @param senders the number of the newest membership that the sender knows
      * @param own the number of the newest membership that this node knows
@@ -18,16 +21,17 @@ class NodeRules {
     }
 
     /**
-     * Returns whether a node sends its memberships to the sender. It does when the two numbers differ, so that the node that has
-     * missed a change learns of it (rule M3).
+     * Returns whether a node sends its memberships to the sender. It does so when their membership numbers differ, so
+     * that whichever node has missed a change learns of that change (rule M3).
      */
     boolean tellsMemberships(int senders, int own) {
         return senders != own;
     }
 
     /**
-     * Returns whether a node may take part in a log, given what the node is configured to take over from a former log. A learner that
-     * takes over more instances than the log does would keep values that differ from the log's values in those instances (rule M16).
+     * Returns whether a node may take part in a log. The node's configuration and the log must agree on the instances
+     * that were taken over from a former log. A learner that takes over more instances than the log does would keep
+     * wrong values in the extra instances (rule M16).
      */
     boolean fits(Memberships log, Continuation configured) {
         return log.continuesAs(configured);

@@ -20,13 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param incarnation drawn at random at process start, never 0
  * @param clusterId identifies the cluster; datagrams of other clusters are dropped
  * @param layout the configured nodes of the cluster
- * @param datagramBytesMax the largest datagram it sends; it accepts larger ones
+ * @param datagramBytesMax the largest datagram that the node sends; it accepts larger datagrams
  * @param directBuffers whether datagrams are built outside the heap, which saves the socket a copy
  * @param bounds the sizes of its tables and queues
  * @param keys the keys that seal and open datagrams; null for plain text
  * @param levels the protocol levels that it speaks
  * @param quorums the sizes of the acceptors' quorums, as this node's roles count them
- * @param continuation what the cluster's log takes over from former logs, whose acceptors are ignored; null if it takes over nothing
+ * @param continuation the former logs that the cluster's log continues, or null if there are none. The node ignores the
+ *     acceptors of those logs
  */
 public record NodeSettings(
         NodeType type,
@@ -45,16 +46,17 @@ public record NodeSettings(
     /**
      * The limits of a node's tables and queues (rule L2).
      *
-     * @param clientsMax how many clients are known at a time; above the limit, the client that has been silent for longest is
-     *     forgotten
+     * @param clientsMax how many clients are known at a time; above the limit, the client that has been silent for
+     *     longest is forgotten
      * @param reassembliesMax how many messages are reassembled from fragments at a time; above the limit,
-     *     {@link io.synod.protocol.codec.Reassembler} decides which one is dropped
+     *     {@link io.synod.protocol.codec.Reassembler} decides which message is dropped
      * @param reassemblyBytesMax how many bytes the messages that are being reassembled may take
-     * @param localMessagesMax how many messages between the node's roles may wait for delivery; further messages are dropped
+     * @param localMessagesMax how many messages between the node's roles may wait for delivery; further messages are
+     *     dropped
      * @param waitingMessagesMax how many messages may wait for a commit; above the limit, the oldest are dropped
      * @param waitingBytesMax how many bytes of messages may wait for a commit
-     * @param openDatagramsMax how many destinations may have a datagram under construction; above the limit, the oldest datagram is
-     *     sent early
+     * @param openDatagramsMax how many destinations may have a datagram under construction; above the limit, the oldest
+     *     datagram is sent early
      */
     public record Bounds(
             int clientsMax,
@@ -77,7 +79,7 @@ public record NodeSettings(
             SettingRange.requireAtLeast("openDatagramsMax", openDatagramsMax, 1);
         }
 
-        /** Returns these bounds with room for {@code clients}. */
+        /** Returns a copy of these bounds in which {@code clientsMax} is {@code clients}. */
         public Bounds withClientsMax(int clients) {
             return new Bounds(clients, reassembliesMax, reassemblyBytesMax, localMessagesMax, waitingMessagesMax,
                     waitingBytesMax, openDatagramsMax);
@@ -138,13 +140,13 @@ public record NodeSettings(
                 levels, newQuorums, continuation);
     }
 
-    /** Returns settings with what the node's log takes over from former logs; null if it takes over nothing. */
+    /** Returns settings that name the former logs that the node's log continues; {@code former} is null for none. */
     public NodeSettings withContinuation(@Nullable Continuation former) {
         return new NodeSettings(type, id, incarnation, clusterId, layout, datagramBytesMax, directBuffers, bounds, keys,
                 levels, quorums, former);
     }
 
-    /** The id by which other nodes know this one. */
+    /** The id by which other nodes know this node. */
     public NodeId nodeId() {
         return type == NodeType.CLIENT ? NodeId.client(incarnation) : NodeId.of(type, id);
     }

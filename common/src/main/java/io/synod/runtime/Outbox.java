@@ -22,13 +22,17 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Packs messages into datagrams, as many as fit into each, and cuts large messages into fragments. If links are in use, messages with
- * values go through the links, and are sent at the end of the round after all other messages. Buffers are reused, so there are no more
- * buffers than destinations that may have a datagram under construction at one time. Not thread-safe.
+ * Packs messages into datagrams, as many as fit into each datagram, and cuts large messages into fragments. If links
+ * are in use, messages with values go through the links, and are sent at the end of the round after all other messages.
+ * Buffers are reused, so their number is bounded by how many datagrams may be under construction at one time. Not
+ * thread-safe.
  */
 final class Outbox {
 
-    /** For how many rounds the response to a peer's newest challenge is repeated, in the round's first datagram to that peer. */
+    /**
+     * The number of rounds in which the response to a peer's challenge is repeated. The response goes into each round's
+     * first datagram to that peer.
+     */
     private static final int RESPONSES = 16;
 
     private final NodeSettings settings;
@@ -44,7 +48,10 @@ final class Outbox {
 
     private Memberships memberships;
 
-    /** Numbers the datagrams over all destinations, so that no number is used twice under one incarnation. */
+    /**
+     * The sequence number of the last datagram. All destinations share one sequence, so that an incarnation never uses
+     * a number twice.
+     */
     private long sequence;
 
     private long nowNanos;
@@ -66,7 +73,7 @@ final class Outbox {
                 settings.clusterId(), settings.type(), settings.id(), settings.incarnation());
     }
 
-    /** Sets the current time. Links need it to record when they were given a message and when a datagram was sent. */
+    /** Sets the current time. Links need the time to record when a message was queued and when a datagram was sent. */
     void useTime(long nanos) {
         nowNanos = nanos;
     }
@@ -78,19 +85,24 @@ final class Outbox {
         memberships = newMemberships;
     }
 
-    /** Sends the memberships to a peer, at most every 5 ms. The message also asks the peer for any newer memberships. */
+    /**
+     * Sends the memberships to a peer, at most every 5 ms. The message also asks the peer for any newer memberships.
+     */
     void tellMemberships(Peer peer) {
         if (settings.type() != NodeType.CLIENT && peer.membershipsTold.take(nowNanos)) {
             post(peer, new MembershipUpdate(memberships));
         }
     }
 
-    /** Whether something was posted since the last round ended. */
+    /** Returns whether a message was posted since the last round ended. */
     boolean hasNews() {
         return hasNews;
     }
 
-    /** Returns when the next round is due, for links or for datagrams that wait for more votes; {@link Long#MAX_VALUE} for never. */
+    /**
+     * Returns when the next round is due, because a link must send or a datagram that was held back for more votes must
+     * leave; {@link Long#MAX_VALUE} for never.
+     */
     long nextDeadlineNanos() {
         return Math.min(deadlineNanos, linksDueNanos);
     }
@@ -105,7 +117,10 @@ final class Outbox {
         }
     }
 
-    /** Adds a message to the datagram for a peer. A message that was recorded for several roles of that peer is added only once. */
+    /**
+     * Adds a message to the datagram for a peer. A message that was recorded for several roles of that peer is added
+     * only once.
+     */
     @SuppressWarnings("ReferenceEquality") // detects one message object that was recorded for several roles
     void post(Peer peer, Message message) {
         if (peer.last == message) {
@@ -130,8 +145,9 @@ final class Outbox {
     }
 
     /**
-     * Responds to a peer's challenge now, and again in the first datagram to that peer in each of the next rounds. If a single
-     * response were sent and lost, the peer would drop all datagrams of this node until it sent another challenge.
+     * Responds to a peer's challenge now, and again in the first datagram to that peer in each of the next rounds. If a
+     * single response were sent and lost, the peer would drop all datagrams of this node until the peer sent another
+     * challenge.
      */
     void respond(Peer peer, Challenge challenge) {
         ChallengeResponse response = new ChallengeResponse(challenge.token());
@@ -146,8 +162,8 @@ final class Outbox {
     }
 
     /**
-     * In a client, announces that the client could speak a higher protocol level, so that an operator can see which clients an upgrade
-     * would cut off.
+     * If this node is a client that could speak a higher protocol level, adds that level to the datagram. An operator
+     * can then see which clients an upgrade would cut off.
      */
     private void tellLevel(DatagramWriter writer) {
         if (settings.type() == NodeType.CLIENT && memberships.newest().level() < settings.levels().highest()) {
@@ -170,7 +186,10 @@ final class Outbox {
         }
     }
 
-    /** Sends one small message at once to a client or a stranger that is not admitted yet. */
+    /**
+     * Sends one small message at once to the source address of a sender that has not answered a challenge yet. That
+     * sender is a client, or a node that is neither configured nor a member.
+     */
     void sendSingle(NodeId to, SocketAddress address, Message message) {
         DatagramWriter writer = take();
         writer.append(message, MessageSize.of(message));
@@ -199,7 +218,7 @@ final class Outbox {
         }
     }
 
-    /** Sends the datagrams under construction, except those that wait for more votes. */
+    /** Sends the datagrams under construction, except those that are held back to collect more votes. */
     void endRound() {
         links.forEachActive(this::serveLink);
         hasNews = false;
@@ -247,7 +266,8 @@ final class Outbox {
         DatagramWriter writer = take();
         peer.open = writer;
         if (peer.node.type() == NodeType.CLIENT && deadlineNanos != Long.MAX_VALUE) {
-            // Send this datagram before the vote bundles that are already waiting, because a client waits for its datagram.
+            // A client waits for its datagram, so the datagram goes ahead of those that were held back to collect
+            // votes.
             open.addFirst(peer);
         } else {
             open.addLast(peer);
@@ -305,7 +325,8 @@ final class Outbox {
         DatagramWriter writer = pool.pollLast();
         if (writer == null) {
             int bytes = settings.datagramBytesMax();
-            // Sealing needs a heap buffer. A node that started without keys never gets keys later, so its buffers may be direct.
+            // Sealing needs a heap buffer. A node that started without keys never gets keys later, so its buffers may
+            // be direct.
             boolean direct = settings.directBuffers() && settings.keys() == null;
             writer = new DatagramWriter(header, direct ? ByteBuffer.allocateDirect(bytes) : ByteBuffer.allocate(bytes));
         }

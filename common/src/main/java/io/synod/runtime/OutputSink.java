@@ -2,9 +2,11 @@ package io.synod.runtime;
 
 import io.synod.role.Output;
 
-/** Takes what the roles hand to the service around them. */
+/** Receives the outputs that the roles produce for the service or application that hosts the node. */
 public interface OutputSink {
 
-    /** Called on the loop's thread for each output, in the order in which the roles recorded them. It must not block. */
+    /**
+     * Called on the loop's thread for each output, in the order in which the roles recorded them. It must not block.
+     */
     void accept(Output output);
 }

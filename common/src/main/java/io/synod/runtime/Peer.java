@@ -14,7 +14,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** The state that a node keeps about another node, such as the admitted incarnation and the datagram under construction for it. */
+/**
+ * The state that a node keeps about another node, such as that node's current incarnation and the datagram that is
+ * being built for it.
+ */
 final class Peer {
 
     private static final int CHALLENGES_MAX = 64;
@@ -25,66 +28,89 @@ final class Peer {
     final ReplayWindow window = new ReplayWindow();
     final RetiredIncarnations retired = new RetiredIncarnations();
 
-    /** The incarnation that is admitted, or 0 if none is. */
+    /**
+     * The incarnation that has answered this node's challenge, and whose datagrams are acted on; 0 if there is none.
+     */
     private long incarnation;
 
     private Sender sender;
 
-    /** The peer's identity, in the form in which the seal of each datagram to the peer covers it. */
+    /** The peer's identity as bytes. The seal of each datagram to the peer covers these bytes. */
     final byte[] receiverBytes;
 
     /**
-     * The ciphers that open the datagrams of the peer's current incarnation, the newest first. There are two for each key of the ring,
-     * because datagrams of the previous epoch may arrive late. Belongs to {@link Seals}.
+     * The ciphers that decrypt the datagrams of the peer's current incarnation, the newest first. The peer derives a
+     * new cipher every 2^23 datagrams, and earlier datagrams may arrive late, so there is room for two ciphers for each
+     * configured key. {@link Seals} manages this field.
      */
     final @Nullable DatagramCipher[] openers = new @Nullable DatagramCipher[2 * KeyRing.KEYS_MAX];
 
-    /** The id of the key that sealed the peer's last datagram that was acted on; 0 for none. Other threads read it too. */
+    /** The id of the key that sealed the peer's last valid datagram; 0 for none. Other threads read this field too. */
     private final AtomicInteger keyId = new AtomicInteger();
 
-    /** When a datagram from the peer was last acted on; {@link Long#MIN_VALUE} for never. Other threads read it too. */
+    /**
+     * When the peer's last valid datagram arrived; {@link Long#MIN_VALUE} for never. Other threads read this field too.
+     */
     private final AtomicLong receivedNanos = new AtomicLong(Long.MIN_VALUE);
 
-    /** Whether the admitted incarnation is an acceptor of a log that has ended. Belongs to {@link EndedLogs}. */
+    /**
+     * Whether the peer is an acceptor that still belongs to a former log, which a newer log has replaced. The datagrams
+     * of such a peer are dropped. {@link EndedLogs} sets this flag, and a restart of the peer clears it.
+     */
     boolean endedLog;
 
-    /** The address at which a client or a stranger is answered; null for a configured node. */
+    /**
+     * The source address of the peer's datagrams, to which answers are sent. It is null for a configured node, whose
+     * address the transport knows.
+     */
     @Nullable
     SocketAddress address;
 
-    /** Limits the rate of challenges to incarnations that claim this peer's id and are not admitted. Belongs to {@link PeerGuard}. */
+    /** Limits how often {@link PeerGuard} challenges unknown incarnations that claim this peer's id. */
     final TokenBucket challenges = new TokenBucket(CHALLENGES_MAX, CHALLENGE_NANOS);
 
-    /** For each key of the ring, the last derived cipher that failed to open its datagram. Belongs to {@link Seals}. */
+    /**
+     * For each configured key, the last cipher that was derived for a datagram and then failed to decrypt it.
+     * {@link Seals} keeps the cipher to avoid deriving it again.
+     */
     final @Nullable DatagramCipher[] unproven = new @Nullable DatagramCipher[KeyRing.KEYS_MAX];
 
     /**
-     * Limits how often a key is derived for a datagram that claims to come from this peer and matches none of the kept ciphers.
-     * Belongs to {@link Seals}.
+     * Limits how often {@link Seals} derives a new cipher for datagrams that claim to come from this peer but match
+     * none of the peer's cached ciphers.
      */
     final TokenBucket derivations = new TokenBucket(CHALLENGES_MAX, CHALLENGE_NANOS);
 
-    /** Limits how often the memberships are sent to the peer. Belongs to {@link Outbox}. */
+    /** Limits how often {@link Outbox} sends the memberships to the peer. */
     final TokenBucket membershipsTold = new TokenBucket(1, MEMBERSHIPS_NANOS);
 
-    /** The response to the peer's newest challenge, and for how many more rounds it is repeated. Both belong to {@link Outbox}. */
+    /**
+     * The response to the peer's newest challenge. {@link Outbox} repeats it in the next {@code responsesLeft} rounds
+     * that send to the peer.
+     */
     @Nullable
     ChallengeResponse response;
 
     int responsesLeft;
 
-    /** The datagram under construction, or null. Belongs to {@link Outbox}. */
+    /** The datagram that {@link Outbox} is building for the peer, or null. */
     @Nullable
     DatagramWriter open;
 
-    /** Decides whether the datagram under construction waits for more votes. Belongs to {@link Outbox}. */
+    /** Tells {@link Outbox} whether to hold back the peer's datagram, so that more votes can be added to it. */
     final VoteBundle votes;
 
-    /** The message last put into a datagram in this round. Belongs to {@link Outbox}. */
+    /**
+     * The last message that was posted to the peer in this round. {@link Outbox} uses it to send a message only once
+     * when it is addressed to several roles of the peer.
+     */
     @Nullable
     Message last;
 
-    /** The link to the peer, created on first use, and whether the link has work to do. Both belong to {@link PeerLinks}. */
+    /**
+     * The link to the peer, which {@link PeerLinks} creates on first use. {@code linkIsActive} says whether the link
+     * has anything to send or to acknowledge.
+     */
     @Nullable
     Link link;
 
@@ -93,7 +119,9 @@ final class Peer {
     /** The highest protocol level that the peer is known to speak. */
     int highestLevel;
 
-    /** The neighbours in the list that orders clients by when they were last heard. Both belong to {@link ClientTable}. */
+    /**
+     * The neighbours of this peer in the list by which {@link ClientTable} orders clients by when they were last heard.
+     */
     @Nullable
     Peer older;
 
@@ -112,13 +140,16 @@ final class Peer {
         keyId.lazySet(newKeyId);
     }
 
-    /** Returns the id of the key that sealed the peer's last datagram that was acted on; 0 for none. May be called by any thread. */
+    /**
+     * Returns the id of the key that sealed the peer's last valid datagram; 0 for none. May be called by any thread.
+     */
     int keyId() {
         return keyId.get();
     }
 
     /**
-     * Returns how long ago a datagram from the peer was last acted on; {@link Long#MAX_VALUE} for never. May be called by any thread.
+     * Returns how long ago the peer's last valid datagram arrived; {@link Long#MAX_VALUE} for never. May be called by
+     * any thread.
      */
     long silentNanos(long nowNanos) {
         long received = receivedNanos.get();
@@ -129,12 +160,15 @@ final class Peer {
         return incarnation;
     }
 
-    /** The peer in its current incarnation. */
+    /** Returns the peer's id together with its current incarnation. */
     Sender sender() {
         return sender;
     }
 
-    /** Admits a new incarnation in place of the present one, if any. Its datagrams up to {@code sequence} count as already seen. */
+    /**
+     * Makes a new incarnation the peer's current incarnation, and retires any former incarnation. The new incarnation's
+     * datagrams up to {@code sequence} count as already seen.
+     */
     void enter(long newIncarnation, long sequence) {
         if (incarnation != 0) {
             retired.add(incarnation);

@@ -21,23 +21,26 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whose datagrams are acted on (rule S11). Configured nodes are known by type and id, and clients by their incarnation. All
- * state of the guard is bounded in size.
+ * Decides whose datagrams are acted on (rule S11). Configured nodes are known by type and id, and clients by their
+ * incarnation. All state of the guard is bounded in size.
  *
- * <p>An incarnation is admitted once it has answered a <em>challenge</em> by returning this node's token, which only a running process
- * can do. So a late datagram of an earlier incarnation is not acted on, and does not displace the current incarnation. A datagram that
- * was recorded before this node started is refused too, because its sequence number is below that of the response. An incarnation that
- * was replaced is never admitted again.
+ * <p>An incarnation is admitted once it has answered a <em>challenge</em> by returning this node's token. Only a
+ * running process can do that. So a late datagram of an earlier incarnation is not acted on, and does not displace the
+ * current incarnation. A datagram that was recorded before this node started is refused too, because its sequence
+ * number is below that of the response. An incarnation that was replaced is never admitted again.
  *
- * <p>A <em>stranger</em> is a node that is neither configured nor a member, and has missed a change of members. Like a client, it is
- * admitted at its source address, but only so that it can be told the memberships.
+ * <p>A <em>stranger</em> is a node that is neither configured nor a member, and has missed a change of members. A
+ * stranger is admitted at its source address, as a client is, but is only told the memberships.
  */
 final class PeerGuard {
 
     /** How long an incarnation of a configured node has to respond before it gets another challenge. */
     private static final long CHALLENGE_INTERVAL_NANOS = 5_000_000;
 
-    /** How long a client has to respond before it gets another challenge. The interval is longer because there may be many clients. */
+    /**
+     * How long a client has to respond before it gets another challenge. The interval is longer because there may be
+     * many clients.
+     */
     private static final long CLIENT_CHALLENGE_INTERVAL_NANOS = 50_000_000;
 
     /** A sample challenge that is used only for its length, which is the same for all challenges. */
@@ -48,12 +51,18 @@ final class PeerGuard {
 
     private static final long CLIENT_CHALLENGE_NANOS = 500_000;
 
-    /** A client counts as running if it was heard within this time. By default a running client registers again every second. */
+    /**
+     * A client counts as running if it was heard within this time. By default a running client registers again every
+     * second.
+     */
     private static final long LATELY_NANOS = 3_000_000_000L;
 
     private final NodeSettings settings;
     private final ChallengeTokens tokens;
-    /** By type and id; null for an id that is not known. Replaced as a whole, since other threads read it. */
+    /**
+     * The peers of the configured nodes and members, by type and id; null for an id that is not known. The map is
+     * replaced as a whole, because other threads read it.
+     */
     private volatile Map<NodeType, @Nullable Peer[]> configured = Map.of();
     private final ClientTable clients;
 
@@ -77,8 +86,8 @@ final class PeerGuard {
     }
 
     /**
-     * Adds all members to the known nodes. Removed members stay known, so that a node that was down during its removal can learn of it
-     * from the nodes that it knows.
+     * Adds all members to the known nodes. Removed members stay known, so that a node that was down during its removal
+     * can learn of the removal from the nodes that it knows.
      */
     void use(Memberships memberships) {
         membershipNumber = memberships.number();
@@ -119,7 +128,9 @@ final class PeerGuard {
         return node.type() == settings.type() && node.id() == settings.id();
     }
 
-    /** Returns the addresses of the clients that were heard lately and speak only older protocol levels than this node. */
+    /**
+     * Returns the addresses of the clients that were heard lately and speak only older protocol levels than this node.
+     */
     List<String> olderClients(long nowNanos) {
         return clients.heardWithin(LATELY_NANOS, nowNanos).stream()
                 .filter(client -> client.highestLevel < settings.levels().highest())
@@ -128,7 +139,7 @@ final class PeerGuard {
                 .toList();
     }
 
-    /** Returns the peer of an id, or null if it is neither configured nor an admitted client. */
+    /** Returns the peer with the given id, or null if the id is neither a configured node nor an admitted client. */
     @Nullable
     Peer find(NodeId node) {
         if (node.type() == NodeType.CLIENT) {
@@ -139,8 +150,8 @@ final class PeerGuard {
     }
 
     /**
-     * Looks up the sender that a datagram's header names, which {@link #peer} returns afterwards. Nothing else changes, because the
-     * header may be forged.
+     * Looks up the sender that a datagram's header names. {@link #peer} then returns that sender. No other state
+     * changes, because the header may be forged.
      *
      * @return null if such a sender may exist, otherwise the reason for rejecting the datagram
      */
@@ -175,17 +186,23 @@ final class PeerGuard {
         return stranger ? null : RejectReason.SENDER_ID;
     }
 
-    /** Whether the sender last identified is a stranger. */
+    /**
+     * Returns whether the sender of the current datagram is a stranger: a node that is neither configured nor a member,
+     * and has missed a change of members.
+     */
     boolean isStranger() {
         return stranger;
     }
 
-    /** Whether the sender last identified is answered at its source address, as clients and strangers are. */
+    /**
+     * Returns whether the sender of the current datagram is answered at its source address, because this node has no
+     * configured address for it.
+     */
     boolean isKnownByAddress() {
         return knownByAddress;
     }
 
-    /** Returns the name of the sender last identified. */
+    /** Returns the node id of the sender that a datagram's header names. */
     NodeId nameOf(DatagramReader header) {
         return header.senderType() == NodeType.CLIENT ? NodeId.client(header.incarnation())
                 : NodeId.of(header.senderType(), header.senderId());
@@ -203,11 +220,11 @@ final class PeerGuard {
     }
 
     /**
-     * Checks the incarnation of the sender last identified, and the sequence number of its datagram. The datagram's checksum or seal
-     * must have been verified already.
+     * Checks the incarnation and the sequence number of the datagram that was last passed to {@link #identify}. The
+     * datagram's checksum or seal must have been verified already.
      *
-     * @return null if the datagram is to be acted on; {@link RejectReason#NOT_ADMITTED} if its sender may be sent a challenge; or the
-     *     reason why it is dropped
+     * @return null if the datagram is to be acted on; {@link RejectReason#NOT_ADMITTED} if its sender may be sent a
+     *     challenge; or the reason why it is dropped
      */
     @Nullable
     RejectReason judge(DatagramReader header, SocketAddress source) {
@@ -221,7 +238,8 @@ final class PeerGuard {
                     : RejectReason.NOT_ADMITTED;
         }
         if (knownByAddress && !source.equals(sender.address)) {
-            // A sender at a new address is challenged again. But a datagram that was seen before is a replay from that address.
+            // A sender at a new address is challenged again, unless its sequence number was seen before. In that case
+            // someone at the new address is replaying the datagram.
             return sender.window.isNew(header.sequence()) ? RejectReason.NOT_ADMITTED : RejectReason.REPLAYED;
         }
         if (!sender.window.accept(header.sequence())) {
@@ -233,13 +251,13 @@ final class PeerGuard {
         return null;
     }
 
-    /** The sender last identified or admitted; null for a client that is not known. */
+    /** Returns the sender of the current datagram; null for a client that is not known. */
     @Nullable
     Peer peer() {
         return peer;
     }
 
-    /** Returns the token that the sender of the datagram last judged must return. */
+    /** Returns the token with which the sender of the current datagram must answer a challenge. */
     long tokenFor(DatagramReader header, SocketAddress source, long nowNanos) {
         return tokens.tokenFor(
                 header.senderType(),
@@ -251,9 +269,10 @@ final class PeerGuard {
     }
 
     /**
-     * Admits the sender of the datagram last judged, if it returns the right token.
+     * Admits the sender of the current datagram, if the sender has answered a challenge with the right token.
      *
-     * @return null if the sender is admitted and its datagram is to be acted on, otherwise the reason for rejecting the datagram
+     * @return null if the sender is admitted and its datagram is to be acted on, otherwise the reason for rejecting the
+     *     datagram
      */
     @Nullable
     RejectReason admit(DatagramReader header, SocketAddress source, long token, long nowNanos) {
@@ -271,7 +290,8 @@ final class PeerGuard {
         if (admitted.incarnation() != incarnation) {
             admitted.enter(incarnation, header.sequence());
         } else if (!admitted.window.accept(header.sequence())) {
-            // A client at a new address keeps its window of seen sequence numbers.
+            // A client that moves to a new address keeps its window of seen sequence numbers, so replays are still
+            // detected.
             return RejectReason.REPLAYED;
         }
         admitted.address = address;
@@ -280,9 +300,9 @@ final class PeerGuard {
     }
 
     /**
-     * Returns whether a challenge may be sent now to the sender of the datagram last judged, which is not admitted. If so, the
-     * challenge is counted as sent. A client or a stranger gets no challenge that is longer than its own datagram, because the
-     * challenge goes to a source address that may be forged.
+     * Returns whether a challenge may be sent now to the sender of the current datagram, which is not admitted yet. If
+     * so, the challenge is counted as sent. A sender without a configured address gets no challenge that is longer than
+     * its own datagram, because the challenge goes to a source address that may be forged.
      */
     boolean mayChallenge(DatagramReader header, long nowNanos) {
         Peer named = peer;
@@ -302,7 +322,10 @@ final class PeerGuard {
         return true;
     }
 
-    /** Returns the incarnation that is now admitted under the sender's id. It is 0 for a client, whose id is its incarnation. */
+    /**
+     * Returns the incarnation that is now admitted under the sender's id. The result is 0 for a client, whose id is its
+     * incarnation.
+     */
     private long admittedOf(DatagramReader header) {
         return header.senderType() == NodeType.CLIENT || peer == null ? 0 : peer.incarnation();
     }

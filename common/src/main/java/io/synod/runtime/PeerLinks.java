@@ -11,7 +11,10 @@ import io.synod.role.Links;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
-/** The links of a node. It creates a link for each peer that needs one, and tracks which links have work to do. Not thread-safe. */
+/**
+ * The links of a node. This class creates a peer's link on first use, and tracks which links have work to do. Not
+ * thread-safe.
+ */
 final class PeerLinks implements Links {
 
     private final PeerGuard peers;
@@ -29,8 +32,8 @@ final class PeerLinks implements Links {
     }
 
     /**
-     * Turns links on or off according to the level of the new memberships. If the node changes to another log, all queued messages are
-     * dropped, because most messages do not name their log.
+     * Turns links on or off according to the level of the new memberships. If the node changes to another log, all
+     * queued messages are dropped, because most messages do not name their log.
      */
     void use(Memberships before, Memberships now) {
         used = now.newest().level() >= Levels.LINKS;
@@ -39,12 +42,12 @@ final class PeerLinks implements Links {
         }
     }
 
-    /** Gives up all messages that have not arrived. */
+    /** Drops the messages of all links that the peers have not acknowledged yet. */
     void giveUp() {
         active.forEach(peer -> of(peer).giveUp());
     }
 
-    /** Returns the link to a peer, and makes it if there is none. */
+    /** Returns the link to a peer, and creates the link on first use. */
     Link of(Peer peer) {
         Link link = peer.link;
         if (link == null) {
@@ -54,11 +57,14 @@ final class PeerLinks implements Links {
         return link;
     }
 
-    /** Marks the link to a peer as active. An active link is served at the end of each round until it has nothing to do. */
+    /**
+     * Marks the link to a peer as active. An active link may send at the end of each round, until it has nothing left
+     * to send or to acknowledge.
+     */
     void activate(Peer peer) {
         if (!peer.linkIsActive) {
             peer.linkIsActive = true;
-            // Clients come first, since they wait for their outcomes.
+            // Links to clients send first, because clients are waiting for the outcomes of their values.
             if (peer.node.type() == NodeType.CLIENT) {
                 active.addFirst(peer);
             } else {

@@ -17,8 +17,8 @@ public final class PeriodicTask implements AutoCloseable {
     /**
      * Starts the thread, unless it is already running or this object is closed.
      *
-     * @param first how long it waits before the first run
-     * @param between how long it waits after each run
+     * @param first how long the thread waits before the first run
+     * @param between how long the thread waits after each run
      */
     public synchronized void start(Runnable task, Duration first, Duration between) {
         if (thread == null && !closed) {
@@ -34,11 +34,11 @@ public final class PeriodicTask implements AutoCloseable {
                 Thread.sleep(closed ? Duration.ZERO : between);
             }
         } catch (InterruptedException e) {
-            // Only closing interrupts this thread.
+            // Only close() interrupts this thread, so the thread just ends.
         }
     }
 
-    /** Interrupts the task, and {@linkplain Threads#awaitEnd waits} for the thread. */
+    /** Interrupts the task, and {@linkplain Threads#awaitEnd waits} for the thread to end. */
     @Override
     public void close() {
         Thread ending;

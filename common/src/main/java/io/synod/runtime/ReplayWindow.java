@@ -3,8 +3,8 @@ package io.synod.runtime;
 import java.util.Arrays;
 
 /**
- * Remembers which of the newest {@link #WIDTH} sequence numbers of a sender's incarnation were seen. A datagram with an older number
- * cannot be distinguished from a replay, so it counts as a replay.
+ * Remembers which of the newest {@link #WIDTH} sequence numbers of a sender's incarnation were seen. A datagram with an
+ * older number cannot be distinguished from a replay, so it counts as a replay.
  */
 final class ReplayWindow {
 
@@ -40,8 +40,8 @@ final class ReplayWindow {
     }
 
     /**
-     * Clears the bits of the sequence numbers above {@code after} and up to {@code upTo}. The window is a ring, so those bits still
-     * describe older numbers.
+     * Clears the bits of the sequence numbers above {@code after} and up to {@code upTo}. The window is a ring, so
+     * those bits still describe older numbers.
      */
     private void forget(long after, long upTo) {
         if (upTo - after >= WIDTH) {

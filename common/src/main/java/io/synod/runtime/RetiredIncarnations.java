@@ -2,10 +2,16 @@ package io.synod.runtime;
 
 import java.util.Arrays;
 
-/** The most recently replaced incarnations of a peer. They are remembered so that none of them is admitted again (rule S11). */
+/**
+ * The most recently replaced incarnations of a peer. They are remembered so that none of them is admitted again (rule
+ * S11).
+ */
 final class RetiredIncarnations {
 
-    /** The capacity, which is more than a peer is expected to restart while this process runs. Above it, the oldest is forgotten. */
+    /**
+     * How many incarnations are remembered. A peer is not expected to restart this often while this process runs.
+     * Beyond this number, the oldest incarnation is forgotten.
+     */
     static final int MAX = 4_096;
 
     private long[] retired = new long[4];

@@ -10,8 +10,9 @@ import io.synod.protocol.seal.SenderKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals what a node sends, and opens what it receives. The ciphers of a peer's admitted incarnation are kept with the peer; those
- * of incarnations that are not admitted are kept for a short time by {@link UnknownSenders}. Not thread-safe.
+ * Seals (encrypts and authenticates) the datagrams that a node sends, and opens the datagrams that it receives. The
+ * ciphers of a peer's current incarnation are cached in the {@link Peer}. {@link UnknownSenders} briefly caches the
+ * ciphers of incarnations that have not answered a challenge yet. Not thread-safe.
  */
 final class Seals {
 
@@ -56,7 +57,10 @@ final class Seals {
         return ring;
     }
 
-    /** Returns the cipher that seals the datagram with the given sequence number for a type of receiver; null for plain text. */
+    /**
+     * Returns the cipher that seals the datagram with the given sequence number for a type of receiver; null for plain
+     * text.
+     */
     @Nullable
     DatagramCipher cipherTo(NodeType receiver, long sequence) {
         boolean client = receiver == NodeType.CLIENT;
@@ -75,7 +79,8 @@ final class Seals {
     /**
      * Opens a sealed datagram.
      *
-     * @param sender the peer that its header names, in any incarnation; null for a client that is not known
+     * @param sender the peer that the datagram's header names, whatever incarnation the header has; null for a client
+     *     that is not known
      * @return null if the datagram was opened, otherwise the reason for rejecting it
      */
     @Nullable
@@ -90,8 +95,8 @@ final class Seals {
     }
 
     /**
-     * Opens a datagram of an admitted incarnation. A cipher joins the peer's working ciphers only after it has opened a datagram, so
-     * forged datagrams in the peer's name cannot displace them.
+     * Opens a datagram of the peer's current incarnation. A cipher joins the peer's working ciphers only after it has
+     * opened a datagram, so forged datagrams in the peer's name cannot displace the working ciphers.
      */
     private @Nullable RejectReason openKnown(DatagramReader datagram, SealKey key, Peer sender, long nowNanos) {
         @Nullable DatagramCipher[] openers = sender.openers;
@@ -115,7 +120,7 @@ final class Seals {
             sender.unproven[slot] = cipher;
             return RejectReason.SEAL;
         }
-        // The oldest cipher is dropped, because it belongs to a former key or a past epoch.
+        // The oldest cipher is dropped, because it belongs to a former key or to an earlier range of sequence numbers.
         System.arraycopy(openers, 0, openers, 1, openers.length - 1);
         openers[0] = cipher;
         return null;

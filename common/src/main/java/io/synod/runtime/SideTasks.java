@@ -6,19 +6,22 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues the side tasks of a loop, and decides whether the loop runs them itself. The loop runs only one task at a time, and only
- * while the tasks are quick. Thread-safe.
+ * Queues the side tasks of a loop, and decides whether the loop runs them itself. The loop runs only one task at a
+ * time, and only while the tasks are quick. Thread-safe.
  */
 final class SideTasks {
 
     private static final long QUICK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(2);
-    /** After a slow task, the loop runs no task for this many times that task's duration. */
+    /** After a slow task, the loop runs no side task itself for that task's duration times this factor. */
     private static final int PAUSE_FACTOR = 10;
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
     private final ConcurrentLinkedQueue<SideTask> waiting = new ConcurrentLinkedQueue<>();
     private final LongSupplier nanoClock;
-    /** Whether a task is running. Only one may run, because one of the loop's two threads must stay free to drive the node. */
+    /**
+     * Whether a task is running. Only one may run, because one of the loop's two threads must stay free to drive the
+     * node.
+     */
     private volatile boolean running;
     private volatile long pauseEndNanos;
 
@@ -32,8 +35,8 @@ final class SideTasks {
     }
 
     /**
-     * Returns the task that the driving thread is to {@link #run} now. Returns null if no task waits, or if the waiting tasks were
-     * handed to their own threads.
+     * Returns the task that the loop's thread should {@link #run} now. Returns null if no task waits, or if the waiting
+     * tasks were handed to their own threads.
      */
     @Nullable
     SideTask take() {

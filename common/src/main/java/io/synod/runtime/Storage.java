@@ -7,23 +7,28 @@ import java.util.List;
 public interface Storage {
 
     /**
-     * Makes {@code writes} durable, in order. The result is reported to {@link Node#committed} or {@link Node#commitFailed} with this
-     * number, on the loop's thread, either during this call or later. This method is called on the loop's thread, and is not called
-     * again before that report.
+     * Makes {@code writes} durable, in order. The result is reported to {@link Node#committed} or
+     * {@link Node#commitFailed} with this number, on the loop's thread, either during this call or later. This method
+     * is called on the loop's thread, and is not called again before that report.
      *
      * @param number rises by one with each commit, from 1
-     * @param writes one or more writes. Any single thread may read the list until the report, but not afterwards
+     * @param writes one or more writes. The store may read the list from any one thread, but only until it reports the
+     *     result
      */
     void commit(long number, List<Write> writes);
 
-    /** Returns whether the commit that was handed over waits for {@link #commitHere}. Called on the loop's thread. */
+    /**
+     * Returns whether the store has left the current commit for the loop to perform, by a call of {@link #commitHere}.
+     * Called on the loop's thread.
+     */
     default boolean leavesCommit() {
         return false;
     }
 
     /**
-     * Performs the commit that waits for this call, and reports the result before it returns. The thread that drives the loop calls it
-     * after the datagrams of the round are sent. If the commit takes long, another thread takes over the loop.
+     * Performs the current commit on the calling thread, and reports the result before returning. If
+     * {@link #leavesCommit} is true, the loop's thread calls this method after the datagrams of the round are sent. If
+     * the commit takes long, another thread takes over the loop.
      */
     default void commitHere() {}
 }

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
  * A description of a store.
  *
  * @param engine the name of the engine
- * @param directory where it is; null for one in memory
- * @param usedBytes the size of its files; 0 for one in memory
- * @param freeBytes the free space on the disk of its directory; {@link Long#MAX_VALUE} for one in memory
+ * @param directory the store's directory; null for a store in memory
+ * @param usedBytes the size of its files; 0 for a store in memory
+ * @param freeBytes the free space on the disk of its directory; {@link Long#MAX_VALUE} for a store in memory
  */
 public record StorageState(String engine, @Nullable Path directory, long usedBytes, long freeBytes) {
 

@@ -20,7 +20,7 @@ final class TokenBucket {
         this.left = max;
     }
 
-    /** Takes a token if there is one, and returns whether there was. */
+    /** Takes a token from the bucket, and returns false if the bucket is empty. */
     boolean take(long nowNanos) {
         if (left == max) {
             refilledNanos = nowNanos;

@@ -3,12 +3,12 @@ package io.synod.runtime;
 import java.io.IOException;
 
 /**
- * Carries datagrams into and out of an {@link EventLoop}. All methods except {@link #open} and {@link #wakeup} are called by the
- * loop's thread. Network errors are counted instead of thrown, because an exception ends the loop.
+ * Carries datagrams into and out of an {@link EventLoop}. All methods except {@link #open} and {@link #wakeup} are
+ * called by the loop's thread. Network errors are counted instead of thrown, because an exception ends the loop.
  */
 public interface Transport extends DatagramSink, AutoCloseable {
 
-    /** Binds; called once, before the loop's thread starts. */
+    /** Binds the socket. It is called once, before the loop's thread starts. */
     void open() throws IOException;
 
     /**
@@ -24,7 +24,10 @@ public interface Transport extends DatagramSink, AutoCloseable {
     /** Waits until a datagram arrives, {@link #wakeup} is called, or the time has passed; may return early. */
     void await(long nanosMax) throws IOException;
 
-    /** Ends a wait, or the next one if there is none now. May be called by any thread. */
+    /**
+     * Makes the current call of {@link #await} return, or the next call if no thread is waiting. May be called by any
+     * thread.
+     */
     void wakeup();
 
     /** Closes the socket; no effect if it is not open. */

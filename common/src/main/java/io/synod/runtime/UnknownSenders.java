@@ -8,16 +8,19 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the ciphers of incarnations that have sent a valid sealed datagram but are not admitted yet, so that their response to a
- * challenge needs no second key derivation. It also limits how many keys are derived for senders that have never sent a valid
- * datagram. A derivation takes microseconds, and a sender without a key of the cluster must not be able to take unlimited time from
- * the loop.
+ * Caches the ciphers of incarnations that have sent a valid sealed datagram but have not answered a challenge yet, so
+ * that their response needs no second key derivation. This class also limits how many keys are derived for senders that
+ * have never sent a valid datagram. A derivation takes microseconds, and a sender without a key of the cluster must not
+ * be able to take unlimited time from the loop.
  */
 final class UnknownSenders {
 
     private static final int SLOTS = 256;
 
-    /** The burst size and the refill interval of the rate limit on key derivations. The rate costs a hundredth of one core's time. */
+    /**
+     * The burst size and the refill interval of the rate limit on key derivations. At this rate, derivations take a
+     * hundredth of one core's time.
+     */
     private static final int TRIES_MAX = 256;
 
     private static final long TRY_NANOS = 500_000;
@@ -39,7 +42,7 @@ final class UnknownSenders {
                         : null;
     }
 
-    /** Keeps the cipher that opened a datagram; it may replace that of another sender. */
+    /** Caches the cipher that opened a datagram. It may replace the cipher of another sender. */
     void keep(DatagramReader datagram, DatagramCipher cipher) {
         slots[slotOf(datagram)] =
                 new Entry(datagram.senderType(), datagram.senderId(), datagram.incarnation(), cipher);

@@ -5,26 +5,28 @@ import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.Message;
 
 /**
- * Decides whether a datagram for a proposer or a learner is held back to collect the votes of the next instances too. That happens
- * only while instances follow each other closely. It pays because each datagram wakes a process, and no client waits for these
- * datagrams. Reads no clock. Not thread-safe.
+ * Decides whether a datagram with votes for a proposer or a learner is held back, so that the votes of the next
+ * instances can join it as a <em>bundle</em>. Votes are bundled only while instances follow each other closely.
+ * Bundling saves work because each datagram wakes a process, and no client waits for these datagrams. Reads no clock.
+ * Not thread-safe.
  */
 final class VoteBundle {
 
     /**
-     * A bundle ends at an instance that is a multiple of this number, so all acceptors end their bundles at the same instances. By
-     * default a leader keeps this many small batches undecided.
+     * A datagram that collects votes is sent at each instance that is a multiple of this number, so that all acceptors
+     * send at the same instances. The number equals how many small batches a leader keeps undecided by default.
      */
     private static final int INSTANCES = 4;
     /**
-     * Votes that are further apart than this are not bundled. It is just below a millisecond, because a loop rounds its waits up to
-     * whole milliseconds.
+     * Votes that are further apart than this time are not collected in one datagram. The time is just below a
+     * millisecond, because a loop rounds its waits up to whole milliseconds.
      */
     static final long GAP_NANOS = 999_000;
     /**
-     * The credit that a gap between votes costs, and that is needed for bundling. Each round whose vote follows closely earns one
-     * credit. So an application that submits each value only after a learner has delivered the previous one is delayed by a bundle
-     * only once in this many instances.
+     * Votes are held back only while {@code credit} is at least this number. A round whose vote closely follows the
+     * previous vote adds 1 to the credit, and a longer gap subtracts this number. This protects an application that
+     * waits for each value to be delivered before it submits the next value: it is delayed only once in this many
+     * instances.
      */
     private static final int GAP_COST = 64;
     private static final int CREDIT_MAX = 8 * GAP_COST;
@@ -56,7 +58,7 @@ final class VoteBundle {
         isDue = true;
     }
 
-    /** Returns whether the datagram is held back after this round, at most until {@link #deadlineNanos}. */
+    /** Returns whether the datagram is held back after this round. It is held at most until {@link #deadlineNanos}. */
     boolean endRound(long nowNanos) {
         boolean isClose = nowNanos - deadlineNanos() < 0;
         if (hasNewVote) {

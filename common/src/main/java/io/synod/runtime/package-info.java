@@ -1,6 +1,6 @@
 /**
- * The runtime around the roles: production and simulation drive the same {@link
- * io.synod.runtime.Node}. JDK only.
+ * The runtime that hosts the roles. Production and simulation drive the same {@link io.synod.runtime.Node}. The package
+ * needs only the JDK.
  */
 @NullMarked
 package io.synod.runtime;

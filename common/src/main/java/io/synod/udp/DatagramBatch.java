@@ -8,13 +8,13 @@ import java.nio.channels.DatagramChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Datagrams that are received or sent together, stored one after the other in one block of off-heap memory. One thread repeatedly
- * fills, passes on and clears a batch, so the memory is allocated only once. Not thread-safe. A method that is passed a batch may use
- * it only during that call.
+ * Datagrams that are received or sent together, stored one after the other in one block of off-heap memory. One thread
+ * repeatedly fills, passes on and clears a batch, so the memory is allocated only once. Not thread-safe. A method that
+ * is passed a batch may use it only during that call.
  */
 public final class DatagramBatch {
 
-    /** One byte more than the largest payload, to distinguish a truncated datagram from one that just fits. */
+    /** One byte more than the largest payload, to distinguish a truncated datagram from a datagram that just fits. */
     static final int ROOM_BYTES = 65_508;
 
     /** The most datagrams that Linux returns in one call. A batch has this many spare slots beyond its limit. */
@@ -33,8 +33,9 @@ public final class DatagramBatch {
     /**
      * Creates an empty batch.
      *
-     * @param datagramsMax how many datagrams it holds at most, 1 or more
-     * @param bytesMax how many bytes all its datagrams may have together; enough for at least one datagram of the largest size
+     * @param datagramsMax how many datagrams the batch holds at most, 1 or more
+     * @param bytesMax how many bytes all its datagrams may have together; enough for at least one datagram of the
+     *     largest size
      */
     public DatagramBatch(int datagramsMax, int bytesMax) {
         if (datagramsMax < 1 || bytesMax < ROOM_BYTES) {
@@ -49,7 +50,7 @@ public final class DatagramBatch {
         actedOn = new boolean[datagramsMax + RECEIVED_TOGETHER_MAX];
     }
 
-    /** How many datagrams it holds. */
+    /** How many datagrams the batch holds. */
     public int size() {
         return size;
     }
@@ -58,12 +59,12 @@ public final class DatagramBatch {
         return size == 0;
     }
 
-    /** The total size of its datagrams, in bytes. */
+    /** The total size of the batch's datagrams, in bytes. */
     public int bytes() {
         return memory.position();
     }
 
-    /** Returns the source of a received datagram, or the destination of one to be sent. */
+    /** Returns the source of a received datagram, or the destination of a datagram to be sent. */
     public SocketAddress address(int index) {
         SocketAddress address = index < size ? addresses[index] : null;
         if (address == null) {
@@ -72,7 +73,10 @@ public final class DatagramBatch {
         return address;
     }
 
-    /** Returns a datagram's payload. The same buffer object serves all datagrams, so it is valid only until the next call. */
+    /**
+     * Returns a datagram's payload. The same buffer object serves all datagrams, so it is valid only until the next
+     * call.
+     */
     public ByteBuffer payload(int index) {
         if (index >= size) {
             throw new IndexOutOfBoundsException("datagram " + index + " of " + size);
@@ -88,12 +92,12 @@ public final class DatagramBatch {
         handled = size;
     }
 
-    /** How many datagrams were handed to a handler: all or none. */
+    /** How many datagrams were given to a handler. That is the whole batch after {@link #forEach}, and 0 before. */
     int handled() {
         return handled;
     }
 
-    /** Whether the handler acted on a datagram that it was handed. */
+    /** Returns whether the handler acted on the datagram at the given index, instead of rejecting it. */
     boolean isActedOn(int index) {
         return index < handled && actedOn[index];
     }
@@ -116,7 +120,8 @@ public final class DatagramBatch {
     /**
      * Receives one datagram into the batch, which must have room.
      *
-     * @return 0 if a datagram was received; 1 if it was longer than {@code bytesMax} and was dropped; -1 if no datagram was waiting
+     * @return 0 if a datagram was received; 1 if it was longer than {@code bytesMax} and was dropped; -1 if no datagram
+     *     was waiting
      */
     int receive(DatagramChannel channel, int bytesMax) throws IOException {
         int start = memory.position();
@@ -134,7 +139,8 @@ public final class DatagramBatch {
     }
 
     /**
-     * Records datagrams from one source that the operating system has written into the memory after the batch's last datagram.
+     * Records datagrams from one source that the operating system has written into the memory after the batch's last
+     * datagram.
      *
      * @param bytes their total length
      * @param eachBytes the length of each datagram except the last
@@ -153,8 +159,9 @@ public final class DatagramBatch {
     }
 
     /**
-     * Returns the length of the run of datagrams that begins at index {@code first}, which is 1 or more. The datagrams of a run have
-     * the same destination, all except the last have the same length, and together they are no larger than the largest datagram.
+     * Returns how many datagrams, from index {@code first} on, form a <em>run</em> that one system call can send; at
+     * least 1. The datagrams of a run have the same destination, and all except the last have the same length. Together
+     * they are no larger than the largest possible datagram.
      */
     int runFrom(int first, int countMax) {
         int eachBytes = length(first);
@@ -166,7 +173,10 @@ public final class DatagramBatch {
         return end - first;
     }
 
-    /** Returns the offset in the memory at which a datagram begins. For the index after the last, it is where the next would begin. */
+    /**
+     * Returns the offset in the memory at which a datagram begins. For the index after the last datagram, returns the
+     * offset at which the next datagram would begin.
+     */
     int start(int index) {
         return index == 0 ? 0 : ends[index - 1];
     }

@@ -8,7 +8,9 @@ import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the largest datagram that leaves this host without IP fragmentation, from the MTU of its network interfaces. */
+/**
+ * Finds the largest datagram that leaves this host without IP fragmentation, from the MTU of its network interfaces.
+ */
 public final class DatagramSizes {
 
     private static final int IPV4_AND_UDP_HEADER_BYTES = 28;
@@ -17,9 +19,9 @@ public final class DatagramSizes {
     private DatagramSizes() {}
 
     /**
-     * Returns the largest datagram for a socket, in bytes, which follows from the MTU of the interface that has its address. For a
-     * socket that is bound to the wildcard address, it follows from the smallest MTU of the interfaces that are up, and is at most
-     * what Ethernet carries.
+     * Returns the size in bytes of the largest datagram that a socket should send. The size follows from the MTU of the
+     * interface that has the socket's address. For the wildcard address, the size follows from the smallest MTU of the
+     * interfaces that are up, and is at most the size that Ethernet carries.
      */
     public static int of(InetAddress bind) {
         try {

@@ -3,27 +3,33 @@ package io.synod.udp;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when refused datagrams amount to a flood, and when datagrams of unknown sources may be read during a flood. They are then
- * read for only a small share of the time. A flood begins with many refusals, and ends once all datagrams of unknown sources could be
- * read for a while.
+ * Decides when refused datagrams amount to a flood, and when datagrams of unknown sources may be read during a flood.
+ * During a flood, unknown sources are read for only a small share of the time. A flood begins when many datagrams are
+ * refused, and ends when the node has kept up with the unknown sources for a while.
  *
- * <p>During a flood, each source whose datagrams are acted on gets its own socket ({@link SourceSockets}). To find these sources, all
- * datagrams are still read as usual at the start of the flood. Reads no clock. Not thread-safe.
+ * <p>During a flood, each source whose datagrams are acted on gets its own socket ({@link SourceSockets}). To find
+ * these sources, all datagrams are still read as usual at the start of the flood. Reads no clock. Not thread-safe.
  */
 final class FloodControl {
 
-    /** A flood begins when this many datagrams are refused within {@link #WINDOW_NANOS}, which is five thousand a second. */
+    /**
+     * A flood begins when this many datagrams are refused within {@link #WINDOW_NANOS}, which is a rate of five
+     * thousand a second.
+     */
     static final int REFUSED_MIN = 500;
 
     static final long WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** For how long all datagrams are still read as usual at the start of a flood. This time covers ten heartbeats. */
+    /**
+     * For this long at the start of a flood, all datagrams are still read, to find the sources of valid datagrams. The
+     * time covers ten heartbeats.
+     */
     static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** During a flood, unknown sources are read for {@code 1 / SHARE} of the time. */
     static final int SHARE = 50;
 
-    /** A flood ends when all datagrams of unknown sources could be read for this long. */
+    /** A flood ends when, for this long, the node has kept up with the datagrams of unknown sources. */
     static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
@@ -36,7 +42,7 @@ final class FloodControl {
     private long nextReadNanos;
     private long quietSinceNanos;
 
-    /** Whether a flood is on. */
+    /** Whether a flood is in progress. */
     boolean isFlooded() {
         return flooded;
     }
@@ -52,18 +58,19 @@ final class FloodControl {
         refusedInWindow = 0;
     }
 
-    /** When unknown sources may be read again, if they are limited. */
+    /** When unknown sources may next be read, while they are read for only a share of the time. */
     long nextReadNanos() {
         return nextReadNanos;
     }
 
     /**
-     * Records the outcome for datagrams of unknown sources that were read together. Outside a flood, all datagrams are recorded.
+     * Records how many datagrams were refused in one read. During a flood the caller records only the datagrams of
+     * unknown sources, and otherwise all datagrams.
      *
      * @param read how many datagrams were read
      * @param refused how many of them were not acted on
      * @param all whether no further datagrams were waiting
-     * @param spentNanos how long it took to receive and to judge them
+     * @param spentNanos how long it took to receive and to check the datagrams
      */
     void judged(int read, int refused, boolean all, long spentNanos, long nowNanos) {
         if (!begun || nowNanos - windowNanos > WINDOW_NANOS) {
@@ -83,7 +90,7 @@ final class FloodControl {
             return;
         }
         nextReadNanos = nowNanos + Math.max(PAUSE_NANOS_MIN, (SHARE - 1) * spentNanos);
-        // If more datagrams arrive than can be read but most of them are acted on, that is real load and not a flood.
+        // If more datagrams arrive than can be read but most of them are valid, the cause is real load and not a flood.
         if (many || (!all && 2 * refused > read)) {
             quietSinceNanos = nowNanos;
         } else if (nowNanos - quietSinceNanos > QUIET_NANOS) {

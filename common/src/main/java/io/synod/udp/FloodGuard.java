@@ -16,18 +16,21 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps a flood of refused datagrams from crowding out valid ones. During a flood, the sources of valid datagrams get
- * {@link SourceSockets}. The common socket then receives only the datagrams of unknown sources, and is read as {@link FloodControl}
- * allows. All methods except {@link #socketsOpen} are for one thread.
+ * Keeps a flood of refused datagrams from crowding out valid datagrams. During a flood, each source of valid datagrams
+ * gets its own socket ({@link SourceSockets}). The <em>common</em> socket, which is the node's normal socket, then
+ * receives only the datagrams of unknown sources, and is read as {@link FloodControl} allows. Only one thread may call
+ * the methods, except {@link #socketsOpen}.
  */
 final class FloodGuard {
 
-    /** For how long the guard stays off after it found that the operating system does not support sockets for single sources. */
+    /**
+     * How long the guard stays off after it has found that the operating system cannot give a source its own socket.
+     */
     private static final long GIVEN_UP_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /**
-     * The receive buffer of the common socket during a flood. It is small, because datagrams that have waited long are useless by the
-     * time they are read.
+     * The receive buffer size of the node's normal socket during a flood. It is small, because datagrams that have
+     * waited long are useless by the time they are read.
      */
     private static final int SHORT_BUFFER_BYTES = 256 << 10;
 
@@ -74,7 +77,10 @@ final class FloodGuard {
         this.idleUntilNanos = nanoClock.getAsLong();
     }
 
-    /** Returns whether datagrams must be read through {@link #receive}, because there is a flood or its sockets are still open. */
+    /**
+     * Returns whether datagrams must be read through {@link #receive}, because there is a flood or some sources still
+     * have their own sockets.
+     */
     boolean isOn() {
         return on;
     }
@@ -85,8 +91,9 @@ final class FloodGuard {
     }
 
     /**
-     * Fills an empty batch from the source sockets, and from the common socket if unknown sources may be read now. The common socket
-     * gets at most half of the batch. The two kinds of socket take turns in being read first.
+     * Fills an empty batch from the sockets of single sources, and from the common socket if unknown sources may be
+     * read now. Datagrams from the common socket fill at most half of the batch. The two kinds of socket take turns in
+     * being read first.
      */
     void receive(DatagramBatch batch, int datagramsMax) throws IOException {
         begunNanos = nanoClock.getAsLong();
@@ -121,7 +128,8 @@ final class FloodGuard {
     private void receiveFromSockets(DatagramBatch batch, int datagramsMax) throws IOException {
         ready.clear();
         selector.selectNow(noteReady);
-        // Rotate the first source, so that a source that always has more than fits cannot starve the others.
+        // Rotate the first source, so that a source that always has more datagrams than fit into the batch cannot
+        // starve the others.
         turn++;
         for (int i = 0; i < ready.size(); i++) {
             sockets.drain(ready.get(Math.floorMod(turn + i, ready.size())), drain, batch, datagramsMax, begunNanos);
@@ -134,14 +142,15 @@ final class FloodGuard {
         }
     }
 
-    /** While unknown sources are limited, keeps their datagrams from waking the selector. */
+    /** Keeps the datagrams of unknown sources from waking the selector while they may be read only part of the time. */
     private void listen(boolean limited) {
         commonKey.interestOps(limited ? 0 : SelectionKey.OP_READ);
     }
 
     /**
-     * Counts the kernel's drops in one round, and closes the source sockets only in the next. Counting takes a while, and the extra
-     * round reads the datagrams that arrive meanwhile.
+     * Ends the flood in two calls. The first call counts the datagrams that the kernel dropped at the sockets of single
+     * sources, and the second call closes those sockets. Counting takes a while, so the extra round reads the datagrams
+     * that arrive meanwhile.
      */
     private void endOnceCounted() throws IOException {
         if (areDropsCounted) {
@@ -207,7 +216,7 @@ final class FloodGuard {
         return control.isLimited(nowNanos) ? Math.min(nanosMax, control.nextReadNanos() - nowNanos) : nanosMax;
     }
 
-    /** Turns the guard off for a while, because the operating system does not support sockets for single sources. */
+    /** Turns the guard off for a while, because the operating system cannot give a source its own socket. */
     void giveUp() throws IOException {
         idleUntilNanos = nanoClock.getAsLong() + GIVEN_UP_NANOS;
         control.end();

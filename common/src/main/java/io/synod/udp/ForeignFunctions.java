@@ -9,12 +9,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The small part of {@code java.lang.foreign} that {@link SocketCalls} needs. This module is compiled for Java 21, which lacks that
- * API, so the handles are made by reflection. Calls through them cost the same as through any other handle.
+ * The small part of {@code java.lang.foreign} that {@link SocketCalls} needs. This module is compiled for Java 21,
+ * which lacks that API, so the handles are made by reflection. Calling these handles costs the same as calling any
+ * other method handle.
  */
 final class ForeignFunctions {
 
-    /** The first version of Java that has the API. */
+    /** The first version of Java that has {@code java.lang.foreign}. */
     private static final int FIRST_VERSION = 22;
 
     private ForeignFunctions() {}
@@ -24,15 +25,16 @@ final class ForeignFunctions {
         if (Runtime.version().feature() < FIRST_VERSION) {
             return "offload needs Java " + FIRST_VERSION + " or later";
         }
-        // Without the option the first call would print a warning into the application's output.
+        // Without --enable-native-access, the first native call would print a warning into the application's output.
         return (boolean) call(Module.class, ForeignFunctions.class.getModule(), "isNativeAccessEnabled", List.of())
                 ? null
                 : "offload needs the Java option --enable-native-access";
     }
 
     /**
-     * Links a function of the C library whose arguments and result are {@code int} or {@code long}. The handle takes an extra first
-     * argument of type {@code Object}, which is a {@linkplain #segmentOf segment} in which the call stores {@code errno}.
+     * Links a function of the C library whose arguments and result are {@code int} or {@code long}. The handle takes an
+     * extra first argument of type {@code Object}, which is a {@linkplain #segmentOf segment} in which the call stores
+     * {@code errno}.
      */
     static MethodHandle link(String name, MethodType signature) {
         Class<?> linkerType = type("Linker");

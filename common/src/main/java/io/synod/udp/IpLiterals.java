@@ -5,7 +5,7 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.regex.Pattern;
 
-/** Parses numeric IP addresses without ever asking a name resolver. Java has such a method only from version 22 on. */
+/** Parses numeric IP addresses without ever asking a name resolver. The JDK offers that only from version 22 on. */
 public final class IpLiterals {
 
     private static final Pattern IPV4 = Pattern.compile("[0-9]{1,10}(\\.[0-9]{1,10}){0,3}");
@@ -29,7 +29,10 @@ public final class IpLiterals {
         }
     }
 
-    /** Parses an IPv4 address. If it has fewer than four parts, the last part fills all remaining bytes, so 127.1 is 127.0.0.1. */
+    /**
+     * Parses an IPv4 address. If it has fewer than four parts, the last part fills all remaining bytes, so 127.1 is
+     * 127.0.0.1.
+     */
     private static byte[] ipv4(String text) throws UnknownHostException {
         if (!IPV4.matcher(text).matches()) {
             throw new UnknownHostException(text);

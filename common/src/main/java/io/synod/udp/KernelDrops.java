@@ -10,17 +10,22 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Reads how many datagrams Linux dropped at a full receive buffer: the last column of {@code /proc/net/udp}. */
+/**
+ * Reads how many datagrams Linux dropped at a full receive buffer. The count is the last column of
+ * {@code /proc/net/udp}.
+ */
 final class KernelDrops {
 
     private KernelDrops() {}
 
     /**
-     * Returns how many datagrams were dropped at the sockets with a local address; empty if the operating system does not count them.
+     * Returns how many datagrams were dropped at the sockets that are bound to {@code local}; empty if the operating
+     * system does not count them.
      *
-     * @param local the address that the sockets are bound to. For the wildcard address only the port is compared, because such a
-     *     socket gets a specific address once it is connected
-     * @param remote the address that the socket is connected to; null for all sockets at the local address, connected or not
+     * @param local the address that the sockets are bound to. For the wildcard address only the port is compared,
+     *     because such a socket gets a specific address once it is connected
+     * @param remote the address that the socket is connected to; null for all sockets at the local address, connected
+     *     or not
      */
     static OptionalLong read(InetSocketAddress local, @Nullable InetSocketAddress remote) {
         String table = local.getAddress() instanceof Inet4Address ? "/proc/net/udp" : "/proc/net/udp6";
@@ -31,7 +36,10 @@ final class KernelDrops {
         }
     }
 
-    /** Sums the drops in the table's lines for an address. The table shows addresses as 32-bit words in the host's byte order. */
+    /**
+     * Sums the drop counts in the table's lines that match the addresses. The table shows addresses as 32-bit words in
+     * the host's byte order.
+     */
     static OptionalLong find(List<String> lines, InetSocketAddress local, @Nullable InetSocketAddress remote) {
         String bound = local.getAddress().isAnyLocalAddress() ? port(local) : hex(local);
         String connected = remote == null ? null : hex(remote);

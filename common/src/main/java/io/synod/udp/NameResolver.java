@@ -11,8 +11,9 @@ public interface NameResolver {
     InetAddress resolve(String host) throws UnknownHostException;
 
     /**
-     * Returns the system's resolver. By default Java caches a successful lookup for 30 s and a failed lookup for 10 s. This method
-     * lowers the first time to 5 s, unless it is configured, and the second time to 1 s.
+     * Returns the system's resolver. By default Java caches a successful lookup for 30 s and a failed lookup for 10 s.
+     * This method lowers the time for successful lookups to 5 s, unless that time is configured, and the time for
+     * failed lookups to 1 s.
      */
     static NameResolver system() {
         setIfUnset("networkaddress.cache.ttl", "5");

@@ -8,10 +8,10 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A {@code sockaddr_in} or {@code sockaddr_in6} of Linux outside the heap. Not thread-safe. */
+/** A Linux {@code sockaddr_in} or {@code sockaddr_in6} struct in off-heap memory. Not thread-safe. */
 final class NativeAddress {
 
-    /** The length of the larger of the two. */
+    /** The length of {@code sockaddr_in6}, which is the larger of the two structs. */
     static final int BYTES_MAX = 28;
 
     private static final short AF_INET = 2;
@@ -31,8 +31,8 @@ final class NativeAddress {
     private final long pointer = ForeignFunctions.addressOf(memory);
 
     /**
-     * A cache of the IPv4 addresses that were read. It is indexed by a hash of the struct's first eight bytes, which hold the whole
-     * address.
+     * A cache of the IPv4 addresses that were read. It is indexed by a hash of the struct's first eight bytes, which
+     * hold the whole address.
      */
     private final long[] cachedBytes = new long[CACHED];
 
@@ -42,7 +42,9 @@ final class NativeAddress {
         return pointer;
     }
 
-    /** Returns the address that the operating system has written here; null if it is neither IPv4 nor IPv6. */
+    /**
+     * Returns the address that the operating system has written into the struct; null if it is neither IPv4 nor IPv6.
+     */
     @Nullable
     InetSocketAddress read() throws UnknownHostException {
         if (memory.getShort(0) == AF_INET6) {

@@ -11,22 +11,28 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses how an endpoint sends and receives: through {@link OffloadSocket} if the operating system supports it, and otherwise through
- * NIO, with one system call per datagram. NIO is also used until a background thread has linked the native calls. Only one thread at a
- * time may receive and send. The other methods may be called by any thread.
+ * Chooses how an endpoint sends and receives: through {@link OffloadSocket} if the operating system supports it, and
+ * otherwise through NIO, with one system call per datagram. NIO is also used until a background thread has linked the
+ * native calls. Only one thread at a time may receive and send. The other methods may be called by any thread.
  */
 final class Offload {
 
     private static final String SEGMENTS = "UDP_SEGMENT and UDP_GRO";
     private static final String LINKING = "NIO (the native calls are being linked)";
 
-    /** Once this many destinations have refused runs of datagrams, runs are no longer sent to any destination. */
+    /**
+     * Once sending several datagrams in one call has failed for this many destinations, it is turned off for all
+     * destinations.
+     */
     private static final int EXCEPTED_MAX = 64;
 
     private final InetSocketAddress local;
     private final Thread linking = Thread.ofPlatform().daemon().name("paxos-offload").unstarted(this::link);
 
-    /** The destinations whose route has refused a run of datagrams, for example because it has a smaller MTU. */
+    /**
+     * The destinations for which sending several datagrams in one call has failed, for example because their route has
+     * a smaller MTU.
+     */
     private final Set<SocketAddress> excepted = new HashSet<>();
 
     private volatile String path = LINKING;
@@ -62,8 +68,8 @@ final class Offload {
 
     private void link() {
         try {
-            // The first call of a handle is slow too, so each is called once here. The descriptor -1 is invalid, so the calls have no
-            // effect.
+            // The first call of a method handle is slow, like linking, so each handle is called once here. The
+            // descriptor -1 is invalid, so the calls have no effect.
             SocketCalls calls = new SocketCalls();
             calls.recvmsg(-1, 0);
             calls.sendmsg(-1, 0);
@@ -102,8 +108,8 @@ final class Offload {
     }
 
     /**
-     * Sends the run of datagrams that begins at index {@code first} of a batch. Returns how many datagrams were sent, or 0 if the
-     * caller is to send the first datagram through NIO.
+     * Sends several datagrams of a batch in one system call, beginning at index {@code first}. Returns how many
+     * datagrams were sent, or 0 if the caller must send the first datagram through NIO.
      */
     int send(DatagramBatch batch, int first) throws ClosedChannelException {
         OffloadSocket open = socket;
@@ -135,7 +141,10 @@ final class Offload {
         return path.startsWith(SEGMENTS);
     }
 
-    /** Tells a listener the path once it is chosen, and whenever it changes. */
+    /**
+     * Gives a listener the description from {@link #path} once offload or NIO is chosen, and whenever the description
+     * changes.
+     */
     synchronized void watch(Consumer<String> newListener) {
         listener = newListener;
         if (!path.equals(LINKING)) {

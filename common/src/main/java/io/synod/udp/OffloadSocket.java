@@ -9,28 +9,31 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 
 /**
- * Sends and receives many datagrams in one system call, on the socket of a {@link DatagramChannel}. With {@code UDP_SEGMENT}, the
- * kernel or the network card splits one buffer into a run of datagrams of equal length. With {@code UDP_GRO}, the kernel returns
- * datagrams that arrived together in one buffer (udp(7)). The struct layouts are those of 64-bit Linux. The class is thread-safe, so
- * that no call can use a descriptor that another thread has closed.
+ * Sends and receives many datagrams in one system call, on the socket of a {@link DatagramChannel}. With
+ * {@code UDP_SEGMENT}, the kernel or the network card splits one buffer into a run of datagrams of equal length. With
+ * {@code UDP_GRO}, the kernel returns datagrams that arrived together in one buffer (udp(7)). The struct layouts are
+ * those of 64-bit Linux. The class is thread-safe, so that no call can use a descriptor that another thread has closed.
  */
 final class OffloadSocket {
 
-    /** The result of sending a run of datagrams. */
+    /** The result of sending several datagrams in one system call. */
     enum Sent {
         ALL,
 
         /** No datagram was sent, for a reason that may be temporary. */
         NONE,
 
-        /** No datagram was sent, because the route to this destination does not accept such a run. */
+        /**
+         * No datagram was sent, because the route to this destination does not accept several datagrams of this size in
+         * one call.
+         */
         NOT_ON_ROUTE,
 
         /** No datagram was sent, because the driver of the network card does not support segmentation. */
         UNSUPPORTED
     }
 
-    /** How many datagrams Linux takes in one call; its newer versions take twice as many. */
+    /** The most datagrams that Linux sends in one call. Newer kernels allow twice as many. */
     static final int SEGMENTS_MAX = 64;
 
     private static final int SOL_UDP = 17;
@@ -43,7 +46,8 @@ final class OffloadSocket {
     private static final int EINVAL = 22;
     private static final int EMSGSIZE = 90;
 
-    // The offsets in a msghdr, which is followed by its single iovec and by its single cmsghdr with room for an int.
+    // The offsets of the fields in the header buffer. The buffer holds a msghdr, then one iovec, and then one cmsghdr
+    // with room for an int.
     private static final int NAME = 0;
     private static final int NAME_LENGTH = 8;
     private static final int IOV = 16;
@@ -69,8 +73,8 @@ final class OffloadSocket {
     /**
      * Turns {@code UDP_GRO} on: from now on the channel must be read through this object alone.
      *
-     * @param local where the channel is bound; no other UDP socket of this process may be bound there
-     * @throws IOException if the socket is not found, or the system has no such options
+     * @param local the channel's address; no other UDP socket of this process may be bound to it
+     * @throws IOException if the socket is not found, or the system lacks {@code UDP_SEGMENT} or {@code UDP_GRO}
      */
     OffloadSocket(InetSocketAddress local) throws IOException {
         inet6 = local.getAddress() instanceof Inet6Address;
@@ -82,13 +86,17 @@ final class OffloadSocket {
         }
     }
 
-    /** Finds the channel's file descriptor. NIO does not expose it, so the bound address of each open descriptor is checked. */
+    /**
+     * Finds the channel's file descriptor. NIO does not expose it, so the bound address of each open descriptor is
+     * checked.
+     */
     private int find(InetSocketAddress local) throws IOException {
         String[] open = new File("/proc/self/fd").list();
         for (String number : open == null ? new String[0] : open) {
             int candidate = Integer.parseInt(number);
             header.putInt(NAME_LENGTH, NativeAddress.BYTES_MAX);
-            // Setting the option rules out a TCP socket at the same port, which refuses it. On a UDP socket the value 0 has no effect.
+            // A TCP socket may have the same port, but it refuses UDP_SEGMENT, so setting that option rules it out. On
+            // a UDP socket the value 0 has no effect.
             if (calls.getsockname(candidate, name.pointer(), headerPointer + NAME_LENGTH) == 0
                     && local.equals(name.read()) && setOption(candidate, UDP_SEGMENT, 0)) {
                 return candidate;
@@ -105,7 +113,8 @@ final class OffloadSocket {
     /**
      * Receives one datagram, or several from one source, into a batch, which must have room.
      *
-     * @return how many datagrams were dropped because they are longer than {@code bytesMax}; -1 if no datagram was waiting
+     * @return how many datagrams were dropped because they are longer than {@code bytesMax}; -1 if no datagram was
+     *     waiting
      */
     synchronized int receive(DatagramBatch batch, int bytesMax) throws IOException {
         requireOpen();
@@ -125,7 +134,7 @@ final class OffloadSocket {
                 : batch.received(length, several ? header.getInt(CMSG_DATA) : length, bytesMax, source);
     }
 
-    /** Sends a {@linkplain DatagramBatch#runFrom run} of a batch. */
+    /** Sends a {@linkplain DatagramBatch#runFrom run} of {@code count} datagrams of a batch in one system call. */
     synchronized Sent send(DatagramBatch batch, int first, int count) throws ClosedChannelException {
         requireOpen();
         int nameLength = batch.address(first) instanceof InetSocketAddress to ? name.write(to, inet6) : 0;
@@ -147,7 +156,7 @@ final class OffloadSocket {
         };
     }
 
-    /** Why the last call failed. */
+    /** The {@code errno} of the last system call that failed. */
     synchronized int errno() {
         return calls.errno();
     }
@@ -159,7 +168,8 @@ final class OffloadSocket {
     }
 
     /**
-     * Prevents further system calls. It must be called before the channel is closed, because another file may then get the descriptor.
+     * Prevents further system calls. This method must be called before the channel is closed, because the descriptor
+     * may be reused for another file afterwards.
      */
     synchronized void close() {
         closed = true;

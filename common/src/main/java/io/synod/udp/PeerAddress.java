@@ -52,7 +52,7 @@ public record PeerAddress(String host, int port) {
         }
     }
 
-    /** Asks the resolver, which may take long. */
+    /** Looks up the host name with the resolver, which may take long. */
     InetSocketAddress resolve(NameResolver resolver) throws UnknownHostException {
         return new InetSocketAddress(resolver.resolve(host), port);
     }

@@ -18,19 +18,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses of the configured nodes. An address only says where to send, because the sender of a datagram is identified by the id
- * in its header. Any thread may ask for an address, and the call never blocks.
+ * The addresses of the configured nodes. An address only says where to send, because the sender of a datagram is
+ * identified by the id in its header. Any thread may ask for an address, and the call never blocks.
  *
- * <p>The directory resolves host names on its own thread. It tries a name every second until that succeeds, and then every ten
- * seconds. While a peer is silent, its name is resolved every second again, because the peer may have restarted at another address.
+ * <p>The directory resolves host names on its own thread. It tries a name every second until that succeeds, and then
+ * every ten seconds. While a peer is silent, its name is resolved every second again, because the peer may have
+ * restarted at another address.
  */
 public final class PeerDirectory implements AutoCloseable {
 
-    /** Knows how long a peer has been silent. */
+    /** Tells how long a peer has been silent. */
     @FunctionalInterface
     public interface Silence {
 
-        /** Returns how long ago a datagram of a node was last acted on, in nanoseconds; {@link Long#MAX_VALUE} for never. */
+        /**
+         * Returns how many nanoseconds ago the peer's last valid datagram arrived; {@link Long#MAX_VALUE} for never.
+         */
         long nanos(NodeId peer);
     }
 
@@ -67,12 +70,15 @@ public final class PeerDirectory implements AutoCloseable {
     public static final long RESOLVE_INTERVAL_NANOS = 1_000_000_000L;
 
     /**
-     * Once in this many rounds of lookups, the names of all peers are looked up, even if they are not silent. A peer that has moved
-     * can still send, although it receives nothing.
+     * Once in this many rounds of lookups, the names of all peers are looked up, including peers that are not silent.
+     * This is needed because a peer that has moved to another address can still send, although it receives nothing.
      */
     static final int LOOKUPS_PER_FULL = 10;
 
-    /** A peer counts as silent after this time. The name of a peer that is not silent is looked up only when all names are. */
+    /**
+     * A peer counts as silent after this time without a datagram. The name of a silent peer is looked up in every round
+     * of lookups, and other resolved names only once in {@code LOOKUPS_PER_FULL} rounds.
+     */
     public static final long SILENCE_NANOS = 3_000_000_000L;
 
     private final Map<NodeId, PeerAddress> own;
@@ -82,7 +88,7 @@ public final class PeerDirectory implements AutoCloseable {
     private volatile Silence silence = peer -> Long.MAX_VALUE;
     private @Nullable PeriodicTask thread;
     private boolean started;
-    /** Belongs to the directory's thread. */
+    /** Counts the rounds of lookups. Only the directory's thread uses this field. */
     private long lookups;
 
     /**
@@ -90,8 +96,8 @@ public final class PeerDirectory implements AutoCloseable {
      *
      * @param peers the configured nodes
      * @param resolver looks up names
-     * @param onMove is called on the directory's thread for each peer that got a new address, with the previous address, and for each
-     *     peer whose name cannot be resolved
+     * @param onMove is called on the directory's thread when a peer gets a new address, and is also given the previous
+     *     address. It is called too when a peer has no address yet and its name cannot be resolved
      */
     public PeerDirectory(Map<NodeId, PeerAddress> peers, NameResolver resolver,
             BiConsumer<Peer, @Nullable InetSocketAddress> onMove) {
@@ -101,7 +107,10 @@ public final class PeerDirectory implements AutoCloseable {
         peers.forEach((node, configured) -> entries.put(node, new Entry(node, configured)));
     }
 
-    /** Uses the addresses that a membership names. A member for which it names no address keeps the one that it has here. */
+    /**
+     * Uses the addresses that a membership names. If the membership has no address for a member, that member keeps its
+     * present address.
+     */
     public void use(Membership members) {
         ClusterLayout layout = members.layout();
         use(members.acceptors(), layout::acceptor);
@@ -140,7 +149,7 @@ public final class PeerDirectory implements AutoCloseable {
         }
     }
 
-    /** Sets the source that tells how long a peer has been silent. */
+    /** Sets the function that tells how long a peer has been silent. */
     public void setSilence(Silence newSilence) {
         this.silence = newSilence;
     }
@@ -159,7 +168,7 @@ public final class PeerDirectory implements AutoCloseable {
         thread.start(this::resolve, Duration.ZERO, Duration.ofNanos(RESOLVE_INTERVAL_NANOS));
     }
 
-    /** Looks up the names that need it; on the directory's thread. */
+    /** Looks up the names that are due for a lookup. Called on the directory's thread. */
     void resolve() {
         boolean full = lookups++ % LOOKUPS_PER_FULL == 0;
         for (Entry entry : entries.values()) {
@@ -189,18 +198,21 @@ public final class PeerDirectory implements AutoCloseable {
         }
     }
 
-    /** Returns a configured node's address; null while it is not resolved, or when there is no such node. */
+    /**
+     * Returns a configured node's address; null while the node's host name is not resolved, or when there is no such
+     * node.
+     */
     public @Nullable InetSocketAddress address(NodeId node) {
         Entry entry = entries.get(node);
         return entry == null ? null : entry.address;
     }
 
-    /** Returns all peers, by type and id. */
+    /** Returns all peers, sorted by type and id. */
     public List<Peer> peers() {
         return sorted(entries.values().stream());
     }
 
-    /** Returns the peers whose names are not resolved, so that nothing can be sent to them. */
+    /** Returns the peers whose names are not resolved. Nothing can be sent to these peers. */
     public List<Peer> missing() {
         return sorted(entries.values().stream().filter(e -> e.address == null));
     }

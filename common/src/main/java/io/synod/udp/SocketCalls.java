@@ -6,8 +6,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * The functions of Linux's C library that NIO lacks, called through the foreign function API. Pointer arguments are addresses of
- * direct buffers. Loading this class takes a tenth of a second or more. Only one thread at a time may use an object.
+ * The functions of Linux's C library that NIO lacks, called through the foreign function API. Pointer arguments are
+ * addresses of direct buffers. Loading this class takes a tenth of a second or more. Only one thread at a time may use
+ * an instance of this class.
  */
 final class SocketCalls {
 
@@ -20,7 +21,7 @@ final class SocketCalls {
     private static final MethodHandle SETSOCKOPT = link("setsockopt", int.class, int.class,
             int.class, int.class, long.class, int.class);
 
-    /** On Linux the captured state is {@code errno} alone. */
+    /** Receives the state that the JVM captures after each native call. On Linux that state is only {@code errno}. */
     private final ByteBuffer errno = allocate(Integer.BYTES);
 
     private final Object state = ForeignFunctions.segmentOf(errno);
@@ -35,7 +36,7 @@ final class SocketCalls {
                 .order(ByteOrder.nativeOrder());
     }
 
-    /** Why the last call failed. */
+    /** The {@code errno} of the last call that failed. */
     int errno() {
         return errno.getInt(0);
     }

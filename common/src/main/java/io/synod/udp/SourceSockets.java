@@ -21,26 +21,34 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extra sockets at the same port as the common socket, each connected to one source. The kernel puts the datagrams of that source into
- * the extra socket's own buffer, however full the common socket's buffer is. These sockets only receive, and only one thread uses
- * them.
+ * Extra sockets that share the port of the node's normal socket, which is called the <em>common</em> socket. Each extra
+ * socket is connected to one source. The kernel puts the datagrams of that source into the extra socket's own buffer,
+ * however full the common socket's buffer is. These sockets only receive, and only one thread uses them.
  */
 final class SourceSockets {
 
     static final int SOCKETS_MAX = 256;
 
-    /** The largest receive buffer for one source. It is plenty, and the operating system limits the total size of all buffers. */
+    /**
+     * The largest receive buffer for one source. This size is enough, and larger buffers would use up the total that
+     * the operating system allows for all sockets.
+     */
     private static final int RECEIVE_BUFFER_BYTES_MAX = 2 << 20;
 
-    /** When no more sockets may be opened, a source that has been silent for this long loses its socket to a new source. */
+    /**
+     * When no more sockets may be opened, a source that has been silent for this long loses its socket to a new source.
+     */
     static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A socket counts as broken if it has received nothing for this long while its source's datagrams reach the common socket. */
+    /**
+     * A source's socket counts as broken if it has received nothing for this long, while that source's datagrams keep
+     * arriving at the node's normal socket.
+     */
     static final long UNUSED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final SocketOption<Boolean> SHARED = StandardSocketOptions.SO_REUSEPORT;
 
-    /** The socket of one source. It is the attachment of its selection key. */
+    /** The socket of one source. This object is attached to the socket's selection key. */
     private static final class SourceSocket {
         private final InetSocketAddress source;
         private final DatagramChannel channel;
@@ -68,7 +76,8 @@ final class SourceSockets {
     /**
      * Creates an empty set of sockets.
      *
-     * @param drops counts the datagrams that the kernel dropped at the buffers of source sockets that have since been closed
+     * @param drops counts the datagrams that the kernel dropped at the buffers of source sockets that have since been
+     *     closed
      */
     SourceSockets(DatagramChannel common, Selector selector, StandardProtocolFamily family, InetSocketAddress local,
             int receiveBufferBytes, LongAdder drops) {
@@ -81,7 +90,7 @@ final class SourceSockets {
         this.supported = common.supportedOptions().contains(SHARED);
     }
 
-    /** Returns whether the system supports such sockets. */
+    /** Returns whether the operating system lets several sockets share a port. */
     boolean areSupported() {
         return supported;
     }
@@ -91,10 +100,12 @@ final class SourceSockets {
     }
 
     /**
-     * Opens a socket for each of the given sources that has none, as long as there is room. If the operating system refuses to connect
-     * to a source, that source is not tried again until all sockets have been closed.
+     * Opens a socket for each of the given sources that has no socket yet, up to {@code SOCKETS_MAX} sockets. If the
+     * operating system refuses to connect to a source, that source is not tried again until all sockets have been
+     * closed.
      *
-     * @throws IOException if the system does not let sockets share a port, or does not deliver datagrams to the socket of their source
+     * @throws IOException if the system does not let sockets share a port, or does not deliver datagrams to the socket
+     *     of their source
      */
     void open(Set<InetSocketAddress> sources, long nowNanos) throws IOException {
         List<InetSocketAddress> wanted = new ArrayList<>();
@@ -111,8 +122,8 @@ final class SourceSockets {
         if (wanted.isEmpty()) {
             return;
         }
-        // A socket can join a port only if all sockets at that port allow sharing. They allow it only for this moment, so that at any
-        // other time a second process with the same port fails to start.
+        // A socket can join a port only if all sockets at that port allow sharing. Sharing is allowed only while the
+        // new sockets are opened, so that at any other time a second process cannot bind the same port.
         try {
             share(true);
             for (InetSocketAddress source : wanted) {
@@ -131,8 +142,8 @@ final class SourceSockets {
     }
 
     /**
-     * Opens a socket that is connected to a source. Returns null if the operating system refuses to connect to the source's address,
-     * which may be forged.
+     * Opens a socket that is connected to a source. Returns null if the operating system refuses to connect to the
+     * source's address, which may be forged.
      */
     private @Nullable SourceSocket connect(InetSocketAddress source, long nowNanos) throws IOException {
         DatagramChannel channel = DatagramChannel.open(family);
@@ -192,7 +203,10 @@ final class SourceSockets {
         return true;
     }
 
-    /** Completes the closing of channels. A closed channel that is registered keeps receiving until its selector's next selection. */
+    /**
+     * Completes the closing of channels. A closed channel that is registered keeps receiving until its selector's next
+     * selection.
+     */
     private void releaseClosed() throws IOException {
         selector.selectNow(ready -> {});
     }
@@ -211,8 +225,8 @@ final class SourceSockets {
     }
 
     /**
-     * Reads how many datagrams the kernel dropped at the buffers of these sockets. It is called before they are closed, and takes a
-     * while.
+     * Reads how many datagrams the kernel dropped at the buffers of these sockets. This method is called before the
+     * sockets are closed, and takes a while.
      */
     void countDrops() throws IOException {
         InetSocketAddress nobody = new InetSocketAddress(InetAddress.getByAddress(new byte[addressBytes()]), 0);

@@ -20,7 +20,7 @@ public final class UdpCounters {
     final LongAdder floods = new LongAdder();
     final LongAdder sourceSocketFailures = new LongAdder();
 
-    /** Datagrams received, without oversize ones. */
+    /** Datagrams received, not counting those that were too long. */
     public long received() {
         return received.sum();
     }
@@ -29,22 +29,22 @@ public final class UdpCounters {
         return receivedBytes.sum();
     }
 
-    /** Batches received, without empty ones. */
+    /** Batches received, not counting empty batches. */
     public long receivedBatches() {
         return receivedBatches.sum();
     }
 
-    /** Datagrams longer than the settings allow, dropped. */
+    /** Datagrams that were dropped because they were longer than the settings allow. */
     public long oversize() {
         return oversize.sum();
     }
 
-    /** How often the system answered a receive with an error. */
+    /** How often a receive call failed with an error. */
     public long receiveErrors() {
         return receiveErrors.sum();
     }
 
-    /** Datagrams given to the system. */
+    /** Datagrams that the operating system accepted for sending. */
     public long sent() {
         return sent.sum();
     }
@@ -72,7 +72,10 @@ public final class UdpCounters {
         return floods.sum();
     }
 
-    /** How often sources could not be given a socket of their own in a flood, so that all datagrams shared one. */
+    /**
+     * How often sources could not be given a socket of their own during a flood, so that all datagrams arrived at one
+     * socket.
+     */
     public long sourceSocketFailures() {
         return sourceSocketFailures.sum();
     }

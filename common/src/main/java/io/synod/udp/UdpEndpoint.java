@@ -21,21 +21,21 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One bound, non-blocking UDP socket. It receives the waiting datagrams into a batch, sends a batch, and waits for the next datagram.
- * A network error is only counted, because any datagram may be lost anyway.
+ * One bound, non-blocking UDP socket. It receives the waiting datagrams into a batch, sends a batch, and waits for the
+ * next datagram. A network error is only counted, because any datagram may be lost anyway.
  *
- * <p>If {@link #judged} detects a flood of refused datagrams, each source of valid datagrams gets its own socket at the same port
- * until the flood is over. Datagrams of unknown sources are then read for only a fiftieth of the time. So a flood takes no buffer
- * space and little time from the valid datagrams.
+ * <p>If {@link #judged} detects a flood of refused datagrams, each source of valid datagrams gets its own socket at the
+ * same port until the flood is over. Datagrams of unknown sources are then read for only a fiftieth of the time. So a
+ * flood takes no buffer space away from the valid datagrams, and only little time.
  *
- * <p>Only one thread at a time may receive, judge, send and wait. Any thread may call {@link #open}, {@link #close}, {@link #wakeup}
- * and the methods that only report state.
+ * <p>Only one thread at a time may receive, call {@code judged}, send and wait. Any thread may call {@link #open},
+ * {@link #close}, {@link #wakeup} and the methods that only report state.
  */
 public final class UdpEndpoint implements AutoCloseable {
 
     private static final Consumer<SelectionKey> NO_ACTION = ready -> {};
 
-    /** What an open endpoint holds. */
+    /** The resources of an open endpoint. */
     private record Socket(DatagramChannel channel, Selector selector, SelectionKey key, InetSocketAddress local,
             int receiveBufferBytes, int sendBufferBytes, FloodGuard guard, Offload offload) {}
 
@@ -109,19 +109,19 @@ public final class UdpEndpoint implements AutoCloseable {
         return socket != null;
     }
 
-    /** Returns the address that the socket is bound to, or was before it was closed. */
+    /** Returns the address that the socket is bound to. After the socket is closed, returns its last address. */
     public InetSocketAddress localAddress() {
         InetSocketAddress last = boundTo;
         return last == null ? require().local : last;
     }
 
-    /** Returns the size of the receive buffer that the operating system granted, in bytes as it counts them; 0 when not open. */
+    /** Returns the receive buffer size in bytes, as the operating system granted and reports it; 0 when not open. */
     public int receiveBufferBytesGranted() {
         Socket s = socket;
         return s == null ? 0 : s.receiveBufferBytes;
     }
 
-    /** Returns the size of the send buffer that the operating system granted, in bytes as it counts them; 0 when not open. */
+    /** Returns the send buffer size in bytes, as the operating system granted and reports it; 0 when not open. */
     public int sendBufferBytesGranted() {
         Socket s = socket;
         return s == null ? 0 : s.sendBufferBytes;
@@ -139,7 +139,10 @@ public final class UdpEndpoint implements AutoCloseable {
         return s != null && s.offload.isOn();
     }
 
-    /** Tells a listener the {@link #path} of the open socket once it is chosen, and whenever it changes, on any thread. */
+    /**
+     * Gives a listener the description from {@link #path} once offload or NIO is chosen, and whenever the description
+     * changes. The listener may be called on any thread.
+     */
     public void watchPath(Consumer<String> listener) {
         require().offload.watch(listener);
     }
@@ -149,14 +152,18 @@ public final class UdpEndpoint implements AutoCloseable {
         return lastError;
     }
 
-    /** Returns how many datagrams the system dropped because the receive buffer was full, if it counts them. */
+    /**
+     * Returns how many datagrams the system dropped because the receive buffer was full; empty if the system does not
+     * count them.
+     */
     public OptionalLong kernelDrops() {
         Socket s = socket;
         OptionalLong open = s == null ? OptionalLong.empty() : KernelDrops.read(s.local, null);
         if (open.isEmpty()) {
             return open;
         }
-        // The drops of a source socket may be missing for a moment while it is being closed, but a counter must never fall.
+        // While the socket of a single source is being closed, its drops may be missing from the sum for a moment. A
+        // counter must never fall, so the highest sum so far is returned.
         return OptionalLong.of(drops.accumulateAndGet(open.getAsLong() + counters.sourceSocketDrops.sum(), Math::max));
     }
 
@@ -167,7 +174,7 @@ public final class UdpEndpoint implements AutoCloseable {
     }
 
     /**
-     * Fills an emptied batch with what has arrived, without waiting.
+     * Clears a batch and fills it with the datagrams that have arrived, without waiting.
      *
      * @return how many datagrams there are now in the batch
      */
@@ -211,7 +218,8 @@ public final class UdpEndpoint implements AutoCloseable {
             } catch (ClosedChannelException e) {
                 throw e;
             } catch (PortUnreachableException e) {
-                // The peer of a connected socket is gone; other sockets get no such error.
+                // This socket is connected to one source, and that source is gone. Unconnected sockets never get this
+                // error.
                 return true;
             } catch (IOException e) {
                 countReceiveError(e);
@@ -227,7 +235,8 @@ public final class UdpEndpoint implements AutoCloseable {
     }
 
     /**
-     * Records which datagrams of a received batch were acted on, to detect floods. It is called after a handler has seen the batch.
+     * Records which datagrams of a received batch were acted on, to detect floods. It is called after a handler has
+     * seen the batch.
      */
     public void judged(DatagramBatch batch) throws IOException {
         FloodGuard guard = require().guard;
@@ -295,12 +304,15 @@ public final class UdpEndpoint implements AutoCloseable {
             return false;
         } finally {
             s.key.interestOps(interest);
-            // This wait may have consumed a wake-up that was meant for the next one.
+            // This wait may have consumed a wake-up that was meant for the next call of await().
             s.selector.wakeup();
         }
     }
 
-    /** Waits until a datagram arrives, {@link #wakeup} is called, or the time has passed, to the next millisecond. */
+    /**
+     * Waits until a datagram arrives, {@link #wakeup} is called, or the time has passed. The time is rounded up to the
+     * next millisecond.
+     */
     public void await(long nanosMax) throws IOException {
         Socket s = require();
         Selector selector = s.selector;
@@ -308,17 +320,22 @@ public final class UdpEndpoint implements AutoCloseable {
         if (nanos <= 0) {
             selector.selectNow(NO_ACTION);
         } else {
-            // The selector counts milliseconds; they are rounded up, so that no loop spins before a deadline.
+            // The selector counts in milliseconds. The wait is rounded up, so that the loop does not spin before a
+            // deadline.
             long millis = Math.min(nanos / 1_000_000 + 1, TimeUnit.HOURS.toMillis(1));
             selector.select(NO_ACTION, millis);
         }
-        // A selector does not wait while its thread is interrupted: an interrupt counts as one wake-up.
+        // A selector does not wait while its thread is interrupted, so the interrupt is cleared and counts as one
+        // wake-up.
         if (Thread.interrupted()) {
             selector.selectNow(NO_ACTION);
         }
     }
 
-    /** Ends a wait, or the next one if there is none now; no effect if not open. */
+    /**
+     * Makes the current call of {@link #await} return, or the next call if no thread is waiting. It has no effect if
+     * the socket is not open.
+     */
     public void wakeup() {
         Socket s = socket;
         if (s != null) {

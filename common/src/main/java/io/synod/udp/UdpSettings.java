@@ -6,14 +6,14 @@ import java.net.InetSocketAddress;
 /**
  * The address, buffers and batches of a {@link UdpEndpoint}.
  *
- * @param bind the local address; port 0 for one that the system chooses
+ * @param bind the local address; with port 0 the system chooses the port
  * @param receiveBufferBytes the size requested for the receive buffer; the system may grant less
  * @param sendBufferBytes the size requested for the send buffer; the system may grant less
- * @param datagramBytesMax longer datagrams are dropped and counted, in bytes
+ * @param datagramBytesMax the longest datagram that is received, in bytes; longer datagrams are dropped and counted
  * @param batchDatagramsMax how many datagrams are received or sent together at most
  * @param batchBytesMax how many bytes are received or sent together at most
- * @param sendWaitNanosMax how long to wait for a full send buffer before the rest of a batch is dropped
- * @param offload whether many datagrams are sent and received in one system call, where the system can
+ * @param sendWaitNanosMax how long to wait for room in a full send buffer before the rest of a batch is dropped
+ * @param offload whether many datagrams are sent and received in one system call, if the operating system supports that
  */
 public record UdpSettings(InetSocketAddress bind, int receiveBufferBytes, int sendBufferBytes, int datagramBytesMax,
         int batchDatagramsMax, int batchBytesMax, long sendWaitNanosMax, boolean offload) {
@@ -51,8 +51,8 @@ public record UdpSettings(InetSocketAddress bind, int receiveBufferBytes, int se
     }
 
     /**
-     * Returns settings with or without offload. Offload stays off if two datagrams of the largest size do not fit into one system
-     * call.
+     * Returns settings with or without offload, which sends and receives many datagrams in one system call. Offload
+     * stays off if two datagrams of the largest size do not fit into one call.
      *
      * @param sentBytesMax the largest datagram that the node sends
      */

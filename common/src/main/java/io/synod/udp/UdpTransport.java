@@ -11,7 +11,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects a loop to a socket: received batches go to the loop's handler, and the datagrams of a round are sent as one batch.
+ * Connects a loop to a socket: received batches go to the loop's handler, and the datagrams of a round are sent as one
+ * batch.
  */
 public class UdpTransport implements Transport {
 

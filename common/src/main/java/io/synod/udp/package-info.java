@@ -1,4 +1,7 @@
-/** Datagrams over one bound, non-blocking {@code DatagramChannel}, and the addresses of peers. JDK only. */
+/**
+ * Sends and receives datagrams over one bound, non-blocking {@code DatagramChannel}, and keeps the addresses of peers.
+ * The package needs only the JDK.
+ */
 @NullMarked
 package io.synod.udp;
 
