@@ -54,7 +54,7 @@ public record AcceptorSettings(
     public AcceptorSettings {
         if (quorums.acceptors() != layout.acceptorIds().count()) {
             throw new IllegalArgumentException("quorums are of " + quorums.acceptors() + " acceptors, the cluster has "
-                    + layout.acceptors());
+                    + layout.acceptorIds().count());
         }
         SettingRange.requireBetween("id", id, 0, layout.acceptors() - 1L);
         SettingRange.requireBetween("trimQuorum", trimQuorum, Math.min(1, layout.learners()), layout.learners());

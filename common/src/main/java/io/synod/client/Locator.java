@@ -158,7 +158,7 @@ final class Locator {
             return;
         }
         nextNanos = NEVER;
-        boolean silent = false;
+        int askedLast = learner;
         for (Iterator<Question> it = open.values().iterator(); it.hasNext();) {
             Question question = it.next();
             if (nowNanos >= question.giveUpNanos) {
@@ -167,14 +167,15 @@ final class Locator {
                 continue;
             }
             if (nowNanos >= question.nextNanos) {
-                silent |= question.nextNanos != question.askedNanos;
+                if (question.nextNanos != question.askedNanos) {
+                    // The question is repeated, so the learner was silent. All repeats of a round go to the next one.
+                    learner = (askedLast + 1) % learners.size();
+                }
                 send(question, nowNanos, effects);
             }
             nextNanos = Math.min(nextNanos, Math.min(question.nextNanos, question.giveUpNanos));
         }
-        if (silent) {
-            learner = (learner + 1) % learners.size();
-        }
+
     }
 
     private void send(Question question, long nowNanos, Effects effects) {

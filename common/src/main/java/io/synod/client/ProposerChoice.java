@@ -91,6 +91,9 @@ final class ProposerChoice {
     /** Chooses among the proposers of a new membership from now on. */
     void use(ClusterLayout members) {
         layout = members;
+        if (!isProposer(leader)) {
+            leader = NO_LEADER;
+        }
         if (!isProposer(current)) {
             current = next();
         }

@@ -432,6 +432,6 @@ public final class ClusterFile {
 
     private static boolean isLoopback(PeerAddress address) {
         String host = address.host();
-        return host.equals("localhost") || host.startsWith("127.") || host.equals("::1");
+        return host.equals("localhost") || host.matches("127(\\.[0-9]+)+") || host.equals("::1");
     }
 }

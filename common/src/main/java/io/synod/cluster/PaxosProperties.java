@@ -269,8 +269,9 @@ public final class PaxosProperties {
             "Whether the learner may ask acceptors to trim. One learner asks for all.");
     public static final Property<Long> TRIM_EVERY = declare(
             "paxos.learner.trim-every", ADVANCED, new Count(1), "100000",
-            "After so many delivered instances the learner asks; at most half of `paxos.acceptor.stored-instances-"
-                    + " max`. More is refused where `can-trim` is set, and counts as half elsewhere.");
+            "The learner asks for a trim each time it has delivered this many instances. The value may be at most half of"
+                    + " `paxos.acceptor.stored-instances-max`. A learner with `can-trim` refuses a larger value, and"
+                    + " any other learner uses that half instead.");
     public static final Property<Long> TRIM_EVERY_BYTES = declare(
             "paxos.learner.trim-every-bytes", ADVANCED, new Size(1, Long.MAX_VALUE), "32MB",
             "The same in bytes, with `paxos.acceptor.stored-bytes-max`.");

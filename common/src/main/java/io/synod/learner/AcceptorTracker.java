@@ -263,6 +263,7 @@ final class AcceptorTracker {
         if (other.isKnown()) {
             logId = other;
             heartbeatWatermark = 0;
+            trimmedElsewhere = 0;
         }
     }
 

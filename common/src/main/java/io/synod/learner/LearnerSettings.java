@@ -144,8 +144,9 @@ public record LearnerSettings(
 
     public LearnerSettings {
         if (layout.acceptorIds().count() != quorums.acceptors()) {
-            throw new IllegalArgumentException("the layout has " + layout.acceptors() + " acceptors, the quorums have "
-                    + quorums.acceptors());
+            throw new IllegalArgumentException(
+                    "the layout has " + layout.acceptorIds().count() + " acceptors, the quorums have "
+                            + quorums.acceptors());
         }
         if (!ownSessions) {
             SettingRange.requireBetween("id", id, 0, Ids.MAX);

@@ -202,7 +202,7 @@ public record ProposerSettings(
         if (quorums.acceptors() != layout.acceptorIds().count()) {
             throw new IllegalArgumentException(
                     "quorums are of " + quorums.acceptors() + " acceptors, but the layout has "
-                            + layout.acceptors());
+                            + layout.acceptorIds().count());
         }
         if (queue.bytesMax() < batching.valueBytesMax()) {
             throw new IllegalArgumentException("the queue of " + queue.bytesMax()

@@ -109,7 +109,7 @@ final class Reproposals {
             // outlives the ranges.
             request.leadership.noteTrimPoint(page);
         }
-        if (pages != null) {
+        if (pages != null && pages.isPlausible(page)) {
             pages.onPage(acceptor, page, nowNanos);
         }
     }

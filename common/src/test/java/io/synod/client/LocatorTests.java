@@ -83,7 +83,7 @@ class LocatorTests {
         pair.submit("a");
         decideBehindOthers(pair, pair.takeOne());
         pair.pass(30);
-        assertThat(pair.takeAsked()).extracting(asked -> asked.to().id()).contains(0, 1);
+        assertThat(pair.takeAsked()).extracting(asked -> asked.to().id()).startsWith(0, 1, 0);
     }
 
     @Test

@@ -82,6 +82,12 @@ class ClusterFileTests {
     }
 
     @Test
+    void aHostNameThatBeginsLikeALoopbackAddressIsNotLocal() throws IOException {
+        assertThat(read("paxos.cluster.host=127.0.0.2").isLocal()).isTrue();
+        assertThat(read("paxos.cluster.host=127.example.com").isLocal()).isFalse();
+    }
+
+    @Test
     void formerLogsStandOnOneLineOrEachOnItsOwn() throws IOException {
         Continuation first = new Continuation(new LogId(0xA), 7);
         Continuation both = new Continuation(new LogId(0xB), 9, first);

@@ -178,6 +178,18 @@ class AcceptorTrackerTests {
     }
 
     @Test
+    void theTrimPointOfAFormerLogIsForgottenWithIt() {
+        LogId former = new LogId(12);
+        AcceptorTracker tracker = new AcceptorTracker(harness.settings, former, new SplittableRandom(1));
+        tracker.onTrimmedElsewhere(former, 900);
+        tracker.onRegistered(0, new LearnerRegistered(LOG, 0, 0, false), 0, new Effects());
+        tracker.onRegistered(1, new LearnerRegistered(LOG, 0, 0, false), 0, new Effects());
+        tracker.joinOtherLog();
+        assertThat(tracker.logId()).isEqualTo(LOG);
+        assertThat(tracker.trimmedElsewhere()).isZero();
+    }
+
+    @Test
     void insideAClientAFormerLogDoesNotSayWhereThisOneIs() {
         LearnerHarness client = new LearnerHarness(LearnerHarness.clientSettings(3)).start();
         client.say(0, new LearnerRegistered(new LogId(12), 0, 900, false)).round();

@@ -45,12 +45,13 @@ public record KeyRing(List<SealKey> keys) {
      */
     public static KeyRing parse(String text) {
         List<SealKey> keys = new ArrayList<>();
-        String[] lines = text.replaceAll("#[^\\n]*", "").split("[\\n,]", -1);
+        String[] lines = text.replaceAll("#[^\\n]*", "").split("\\n", -1);
         for (int i = 0; i < lines.length; i++) {
-            String line = lines[i].strip();
-            if (!line.isEmpty()) {
+            for (String key : lines[i].split(",", -1)) {
                 try {
-                    keys.add(SealKey.parse(line));
+                    if (!key.isBlank()) {
+                        keys.add(SealKey.parse(key.strip()));
+                    }
                 } catch (IllegalArgumentException e) {
                     throw new IllegalArgumentException("key " + (keys.size() + 1) + ", line " + (i + 1) + ": "
                             + e.getMessage(), e);

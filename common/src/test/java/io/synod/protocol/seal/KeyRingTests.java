@@ -54,6 +54,7 @@ class KeyRingTests {
         refused(first.text() + "\n" + second.forClients().text(), "same scope");
         refused("1 " + secret, "line 1: a key has three words");
         refused("\n0 cluster " + secret, "line 2: the id of a key");
+        refused("1 cluster " + secret + ", 0 cluster " + secret, "key 2, line 1: the id of a key");
         refused("256 cluster " + secret, "1 to 255");
         refused("one cluster " + secret, "1 to 255");
         refused("1 everything " + secret, "cluster or client");
