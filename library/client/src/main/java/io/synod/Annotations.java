@@ -18,7 +18,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads what the application has declared about a replicated object, by annotations and by the interfaces of this package. */
+/**
+ * Reads how an application has declared a replicated object: the object's annotations, and whether it implements
+ * {@link Migration} or {@link Snapshots}.
+ */
 final class Annotations {
 
     private record OwnSnapshots(Snapshots object) implements ObjectDeclaration.OwnSnapshots {
@@ -36,10 +39,11 @@ final class Annotations {
     private Annotations() {}
 
     /**
-     * Returns a copy of an object. The simulation of {@code synod-testing} calls this through a method handle, so that no internal type
-     * stands in the API.
+     * Wraps an application's object as a copy of a replicated object. This method is not public, so that the public API
+     * mentions no internal type. The simulation of {@code synod-testing} calls it through a method handle.
      *
-     * @throws IllegalArgumentException if something is declared wrongly, or has a type that cannot be stored
+     * @throws IllegalArgumentException if the interface or the object is declared wrongly, or uses a type that cannot
+     *     be stored
      */
     static <T> ObjectCopy<T> copyOf(Class<T> type, T object) {
         if (!type.isInterface()) {
@@ -78,7 +82,7 @@ final class Annotations {
         }
     }
 
-    @SuppressWarnings("unchecked") // a codec of another type fails with its first value, and is named then
+    @SuppressWarnings("unchecked") // a codec for the wrong type fails at its first value, and the error names the type
     private static Declarations.OwnCodec codecOf(StoredBy stored) {
         try {
             Constructor<? extends Codec<?>> constructor = stored.codec().getDeclaredConstructor();
@@ -98,7 +102,7 @@ final class Annotations {
             Command command = method.getAnnotation(Command.class);
             boolean isQuery = method.isAnnotationPresent(Query.class);
             boolean isOperation = command != null || isQuery || Modifier.isAbstract(method.getModifiers());
-            // The compiler copies the annotations to a bridge, which only calls the method that was declared again.
+            // A bridge method has the annotations of the method that it calls, so skip it to avoid a duplicate.
             if (!isOperation || method.isBridge() || isOfObject(method) || method.getDeclaringClass() == Snapshots.class
                     || method.getDeclaringClass() == Migration.class) {
                 continue;
@@ -114,7 +118,10 @@ final class Annotations {
         return operations;
     }
 
-    /** A proxy answers these methods by itself, also where an interface declares them again. */
+    /**
+     * Returns whether a method is a public method of {@link Object}, and is marked neither as a command nor as a query.
+     * A proxy answers such a method by itself, even if the interface redeclares the method.
+     */
     private static boolean isOfObject(Method method) {
         return Arrays.stream(Object.class.getMethods()).anyMatch(own -> own.getName().equals(method.getName())
                 && Arrays.equals(own.getParameterTypes(), method.getParameterTypes()))

@@ -7,9 +7,9 @@ import java.time.Instant;
 import java.util.function.Consumer;
 
 /**
- * Gives the code of a replicated object the time, timers, events and the active version. For the same command, every
- * copy gets the same answers, except from {@link #isReplay}. Each method throws {@link IllegalStateException} unless a
- * copy is running the object's code on the calling thread.
+ * Lets the code of a replicated object read the time and the active version, set timers and emit events. For the same
+ * command, every copy gets the same answers, except from {@link #isReplay}. Each method throws
+ * {@link IllegalStateException} unless a copy is running the object's code on the calling thread.
  *
  * <pre>{@code
  * public void hold(String seat, String user) {
@@ -33,9 +33,9 @@ public final class CommandContext {
     }
 
     /**
-     * Returns the log's time at the current command, in whole milliseconds. In a query, it returns the time of the
-     * object's last command or timer. The time goes backwards only when a majority of the acceptors' clocks are set
-     * back by more than a minute.
+     * Returns the log's time at the current command, in whole milliseconds. The log's time comes from the acceptors'
+     * clocks, and is the same at every copy. In a query, this method returns the time of the object's last command or
+     * timer. The time goes backwards only when a majority of the acceptors' clocks are set back by more than a minute.
      *
      * @throws IllegalStateException if the log has never had a time, for example at protocol level 2
      */
@@ -43,15 +43,15 @@ public final class CommandContext {
         return Instant.ofEpochMilli(scope().millis());
     }
 
-    /** Returns whether {@link #now} and {@link #setTimer} work. */
+    /** Returns whether the log has a time. {@link #now} and {@link #setTimer} throw if the log has no time. */
     public static boolean hasTime() {
         return scope().hasTime();
     }
 
     /**
-     * Returns whether the command was already in the log when this copy started. This is the only answer of this class
-     * that differs between copies, so neither the state nor a result may depend on it. Use it for side effects outside
-     * the state, such as logging and counting.
+     * Returns whether the command was already in the log when this copy started. This is the only method of this class
+     * whose answer differs between copies, so neither the state nor a result may depend on the answer. Use this method
+     * for side effects outside the state, such as logging and counting.
      */
     public static boolean isReplay() {
         return scope().isReplay();
@@ -67,9 +67,9 @@ public final class CommandContext {
 
     /**
      * Sets a timer that runs a command once at every copy, after a delay that is measured in the log's time. When the
-     * timer is due, its command runs before the next command in the log. If no other command comes, it runs within
-     * about 100 ms, provided that a copy is running. Timers are part of the state. Only a command or a migration may
-     * set a timer.
+     * timer is due, its command runs before the next command in the log. If no other command comes, the timer's command
+     * runs within about 100 ms, provided that a copy is running. Timers are part of the state. Only a command or a
+     * migration may set a timer.
      *
      * @param key the timer's name. An existing timer with the same key is replaced
      * @param delay at most 365,000 days. A delay below one millisecond counts as one millisecond
@@ -85,7 +85,7 @@ public final class CommandContext {
         }
     }
 
-    /** Cancels a timer, and returns whether it was set. Only a command or a migration may do so. */
+    /** Cancels a timer, and returns whether the timer existed. Only a command or a migration may cancel a timer. */
     public static boolean cancelTimer(String key) {
         return scope().cancelTimer(key);
     }

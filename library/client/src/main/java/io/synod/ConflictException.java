@@ -12,7 +12,7 @@ public final class ConflictException extends SynodException {
 
     private static final long serialVersionUID = 1L;
 
-    /** What a conflict is about. */
+    /** The kind of condition that failed. */
     public enum Kind {
         /** A stream has a value at or after the expected position. */
         STREAM,
@@ -25,7 +25,7 @@ public final class ConflictException extends SynodException {
      *
      * @param expected the position that the append named; null if the append expected the consumer not to exist
      * @param actual for a stream, the position of its first value at or after the expected position. For a consumer,
-     *     its current position, or null if the consumer does not exist
+     *     the consumer's current position, or null if the consumer does not exist
      */
     public record Conflict(Kind kind, String name, @Nullable Position expected, @Nullable Position actual) {}
 
@@ -44,7 +44,8 @@ public final class ConflictException extends SynodException {
     }
 
     /**
-     * Returns all conditions that failed: first those on streams, then those on consumers, each in the append's order.
+     * Returns all conditions that failed: first the conditions on streams, then the conditions on consumers. Each group
+     * is in the order of the append.
      */
     public List<Conflict> conflicts() {
         return conflicts;

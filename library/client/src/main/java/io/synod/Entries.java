@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayDeque;
 
-/** Collects the values that a read gives, without the commands of replicated objects. One thread uses it. */
+/** Collects the values that are read from the log, and skips the commands of replicated objects. Not thread-safe. */
 final class Entries implements LogFeed.Consumer {
 
     private final ArrayDeque<StreamEntry<byte[]>> all = new ArrayDeque<>();
@@ -58,6 +58,6 @@ final class Entries implements LogFeed.Consumer {
 
     @Override
     public void complete(long next) {
-        // Whoever reads asks its feed or its pages how far they are.
+        // Nothing to record: the reader gets its next position from its LogFeed or LogPages.
     }
 }

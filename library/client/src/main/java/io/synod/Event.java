@@ -7,6 +7,6 @@ import java.time.Instant;
  *
  * @param position the command's position in the log. Several events may have the same position
  * @param time the log's time at the command, or {@link Instant#EPOCH} if the log has no time
- * @param value a copy of the emitted object. All listeners share this copy
+ * @param value a duplicate of the emitted object. All listeners share this duplicate
  */
 public record Event<E>(Position position, Instant time, E value) {}

@@ -6,9 +6,10 @@ import java.util.List;
  * The values that some streams had when they were read, oldest first.
  *
  * @param streams the names and prefixes that were read
- * @param next the position up to which the log was searched. The streams have no other retained value before it
- * @param isComplete false if retention has dropped the beginning of the log, which may have held earlier values of the
- *     streams
+ * @param next the position up to which the log was searched. The entries include every retained value of the streams
+ *     from the start of the read up to this position
+ * @param isComplete false if retention has dropped the beginning of the log, so that earlier values of the streams may
+ *     be missing
  */
 public record History<T>(List<String> streams, List<StreamEntry<T>> entries, Position next, boolean isComplete) {
 

@@ -70,7 +70,7 @@ public final class LocalCopy<T> {
      * Runs a call.
      *
      * @throws IllegalStateException if this copy does not know the command, or cannot continue after it. Do not run
-     *     another call on this copy after that
+     *     another call on this copy after this exception
      */
     public Outcome apply(byte[] call) {
         Invocation called = copy.decode(call);
@@ -83,7 +83,7 @@ public final class LocalCopy<T> {
     }
 
     /**
-     * Returns the whole state.
+     * Returns a snapshot of the whole state, which {@link #restore(byte[])} can load.
      *
      * @throws IllegalArgumentException if the state cannot be stored
      */
@@ -110,7 +110,7 @@ public final class LocalCopy<T> {
 
     /**
      * Replaces the state with a snapshot, and uses {@code order} to shuffle the elements of unordered sets and maps.
-     * That imitates another process, which may hold those elements in a different order.
+     * The shuffling imitates another process, which may hold those elements in a different order.
      */
     public void restore(byte[] snapshot, Random order) {
         takeOver(snapshot, order);

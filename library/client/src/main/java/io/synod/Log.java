@@ -25,10 +25,10 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Appends values of one type to the log, and reads them. {@link Synod#log} creates an instance. Thread-safe. */
+/** Appends values of one type to the log, and reads them. {@link Synod#log} creates a {@code Log}. Thread-safe. */
 public final class Log<T> {
 
-    /** The id of a log as text, which all positions in it share. */
+    /** The id of a log, as a number and as text. The text is cached so that all positions can share one string. */
     private record Name(long log, String text) {}
 
     private final Appender appender;
@@ -48,14 +48,15 @@ public final class Log<T> {
     }
 
     /**
-     * Appends a value exactly once. The library resends the value as often as necessary, also to another proposer. The
-     * values of one thread appear in the log in the order in which the thread appended them. The call blocks while
-     * 16 MB of values are under way.
+     * Appends a value exactly once. The library resends the value as often as necessary, and switches to another
+     * proposer if it has to. The values of one thread appear in the log in the order in which the thread appended them.
+     * The call blocks while 16 MB of earlier values are still waiting for their outcome.
      *
-     * @return a future of the value's position. If no learner reports the value's index in time, the position is the
-     *     beginning of the value's instance. The future fails with a {@link RefusedException} if the value is certainly
-     *     not in the log, and with an {@link UnknownOutcomeException} if it may be. Callbacks of the future run on a
-     *     thread of this library, and should not block that thread
+     * @return a future of the value's position. If no learner reports the value's index in time, the position has the
+     *     value's {@linkplain Position#instance instance} and the index 0. The future fails with a
+     *     {@link RefusedException} if the value is certainly not in the log, and with an
+     *     {@link UnknownOutcomeException} if the value may be in the log. Callbacks of the future run on a thread of
+     *     this library, and should not block that thread
      */
     public CompletableFuture<Position> append(T value) {
         return submit(Labels.NONE.attachTo(encoded(value)), null);
@@ -63,14 +64,14 @@ public final class Log<T> {
 
     /**
      * Appends a value under an idempotency key. As long as the cluster remembers the key, the log holds the value only
-     * once, no matter how often or by which clients it is appended under that key. The properties
+     * once, even if several clients append the value repeatedly under that key. The properties
      * {@code paxos.limits.session-expiry-instances} and {@code paxos.limits.keys-max} determine when the cluster
      * forgets a key.
      *
-     * @param key identifies this value, and must never be used for another one. It has 1 to 64 characters of printable
-     *     ASCII without spaces, such as a UUID
-     * @return a future like that of {@link #append(Object)}. If the value was already in the log, the future has the
-     *     original position
+     * @param key identifies this value, and must never be used for another value. The key has 1 to 64 characters of
+     *     printable ASCII without spaces, such as a UUID
+     * @return a future of the value's position, as for {@link #append(Object)}. If the value was already in the log,
+     *     the future has the original position
      */
     public CompletableFuture<Position> append(T value, String key) {
         return submit(Labels.NONE.attachTo(encoded(value)), checked(key));
@@ -96,15 +97,16 @@ public final class Log<T> {
     /**
      * Appends values with their streams and headers atomically, provided that the append's conditions hold.
      *
-     * <p>The first such call of a process waits until learners have confirmed that the cluster supports streams. After
-     * two seconds without an atomic append, the next atomic append waits until a learner has checked its positions. If
-     * the position of a condition is old, the library may have to submit the append again. The append can then come
-     * after values that the same thread appended later.
+     * <p>The first call of this method in a process waits until learners have confirmed that the cluster supports
+     * streams. After two seconds without an atomic append, the next call waits until a learner has checked the
+     * positions that the append names. If the position of a condition is old, the library may have to submit the append
+     * again. The append can then come after values that the same thread appended later.
      *
-     * @return a future of the position of the first value; the other values follow it in the same instance. For an
-     *     append without values, it is the position that a first value would have had. The future fails with a
-     *     {@link ConflictException} if a condition does not hold, and with a {@link LogGoneException} if a position is
-     *     no longer retained or belongs to a different log. It can also fail as that of {@link #append(Object)} does
+     * @return a future of the position of the first value; the other values follow in the same
+     *     {@linkplain Position#instance instance}. For an append without values, the future has the position that a
+     *     first value would have had. The future fails with a {@link ConflictException} if a condition does not hold,
+     *     and with a {@link LogGoneException} if a position is no longer retained or belongs to a different log. The
+     *     future can also fail in the ways that {@link #append(Object)} describes
      * @throws IllegalArgumentException if the append exceeds a limit, which the message names
      */
     public CompletableFuture<Position> append(Append<? extends T> append) {
@@ -114,7 +116,7 @@ public final class Log<T> {
         CompletableFuture<Position> position = new CompletableFuture<>();
         try {
             if (values.size() == 1 && append.conditions.isEmpty() && append.moves.isEmpty()) {
-                // A single value needs no verdict, so it goes out in a block with others.
+                // A single value without conditions or moves cannot conflict, so it is batched like a plain value.
                 Bytes labeled = values.getFirst().labels().attachTo(values.getFirst().bytes());
                 appends.requireStreams();
                 return submit(labeled, key);
@@ -141,7 +143,11 @@ public final class Log<T> {
         return position == null ? Place.NOWHERE : new Place(position.instance(), position.index());
     }
 
-    /** Returns the log of an append's positions. Where they are of several, as across a recovery, each is checked by itself. */
+    /**
+     * Returns the id of the log that an append's positions belong to, or {@link LogId#UNKNOWN} if the append has no
+     * positions. After a recovery, the positions may belong to different logs. This method then has a learner check
+     * each position separately, and also returns {@code UNKNOWN}.
+     */
     private LogId logOf(Append<? extends T> append) throws StreamCalls.ImpossibleException, InterruptedException {
         List<Position> positions = Stream.concat(append.conditions.stream().map(Append.Condition::since),
                 append.moves.stream().flatMap(move -> Stream.ofNullable(move.to()))).toList();
@@ -220,8 +226,8 @@ public final class Log<T> {
     /**
      * Returns a view of the log that has only the values of the given streams.
      *
-     * @param names up to 16 names of streams. A name that ends in an asterisk is a prefix, and selects all streams that
-     *     begin with it. Without any name, the view has the whole log
+     * @param names up to 16 names of streams. A name that ends in an asterisk is a prefix, and selects all streams
+     *     whose names begin with that prefix. Without any name, the view has the whole log
      * @throws IllegalArgumentException if a name exceeds a limit, which the message names
      */
     public LogStream<T> stream(String... names) {
@@ -234,8 +240,8 @@ public final class Log<T> {
     }
 
     /**
-     * Returns the consumer with the given name. The consumer is created in the log when it first moves. A log can have
-     * at most 4,096 consumers.
+     * Returns the consumer with the given name. The consumer is created in the log when its position is first stored. A
+     * log can have at most 4,096 consumers.
      *
      * @param name 1 to 255 bytes of UTF-8, without control characters
      */
@@ -282,8 +288,8 @@ public final class Log<T> {
 
     /**
      * Returns a reader for the values that are appended from now on. The call waits until the acceptors have reported
-     * where the log ends. If too few of them answer within 15 seconds, the reader instead begins at the end of a
-     * learner's log, as of the reader's first read.
+     * where the log ends. If too few acceptors answer within 15 seconds, the reader chooses its start later: at its
+     * first read, it begins at the end of one learner's log.
      */
     public LogReader<T> readNew() {
         appender.submitAll();

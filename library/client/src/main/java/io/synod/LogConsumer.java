@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reader whose position is stored in the log under a name, so that any process can continue where another one
- * stopped. {@link Log#consumer} creates an instance.
+ * A reader whose position is stored in the log under a name, so that any process can continue where another process
+ * stopped. {@link Log#consumer} creates a {@code LogConsumer}.
  *
  * <p>A new consumer begins at the earliest value that is retained. If two consumers run under the same name, one of
  * them soon gets a {@link ConflictException}. Only one thread may run a consumer, but any thread may call
@@ -51,7 +51,7 @@ public final class LogConsumer<T> implements AutoCloseable {
 
     /**
      * Returns the position at which the consumer continues, or null if the consumer does not exist. The result reflects
-     * every move of the consumer that was made before this call.
+     * every change of that position that any process made before this call.
      *
      * @throws SynodException if no learner answers
      */
@@ -76,9 +76,9 @@ public final class LogConsumer<T> implements AutoCloseable {
     }
 
     /**
-     * Passes each value to a step, as {@link #forEach} does, and submits the append that the step returns. The same
-     * append also moves the consumer past the value, so the append takes effect exactly once. If a condition that the
-     * step added to the append fails, the step is called again with the same value.
+     * Passes each value to the function {@code step}, as {@link #forEach} does, and submits the append that the step
+     * returns. The same append also moves the consumer past the value, so the append takes effect exactly once. If a
+     * condition that the step added to the append fails, the step is called again with the same value.
      *
      * @param step returns the append for a value, or null if there is nothing to append
      */
@@ -122,7 +122,11 @@ public final class LogConsumer<T> implements AutoCloseable {
         store(handled != null, handled);
     }
 
-    /** What became of a value. An append has moved the consumer itself. */
+    /**
+     * The result of handling a value. {@code PASSED} means that the step returned no append. {@code APPENDED} means
+     * that the step's append is in the log, and has already moved the consumer. {@code GIVEN_UP} means that the
+     * consumer was closed, or the thread was interrupted, before the append succeeded.
+     */
     private enum Handling {
         PASSED, APPENDED, GIVEN_UP
     }
@@ -140,7 +144,7 @@ public final class LogConsumer<T> implements AutoCloseable {
             if (closed || Thread.currentThread().isInterrupted()) {
                 return Handling.GIVEN_UP;
             }
-            // Each attempt is in the log, and a step's condition may fail for good.
+            // Pause before the retry: each attempt takes space in the log, and the step's condition may never hold.
             LockSupport.parkNanos(pauseNanos);
         }
     }
@@ -163,7 +167,10 @@ public final class LogConsumer<T> implements AutoCloseable {
         }
     }
 
-    /** Returns false if a condition of the append itself has failed. The move makes the append safe to repeat. */
+    /**
+     * Submits an append together with a move of this consumer to the given position. Returns false if one of the
+     * append's own conditions fails. Retrying after an unknown outcome is safe, because the move can succeed only once.
+     */
     private boolean move(Append<? extends T> append, Position to) {
         boolean mayBeDone = false;
         while (true) {

@@ -11,9 +11,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the log from a position onwards, and waits for more values at the end of the log. If its learner fails, the
- * reader switches to another learner by itself. It skips the commands of replicated objects. Only one thread may read,
- * but any thread may call {@link #close}.
+ * Reads the log from a position onwards, and waits for more values at the end of the log. The values come from a
+ * learner, which is a node that keeps the log. If that learner fails, the reader switches to another learner by itself.
+ * The reader skips the commands of replicated objects. Only one thread may read, but any thread may call
+ * {@link #close}.
  */
 public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
 
@@ -45,8 +46,8 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
     }
 
     /**
-     * Returns the position at which this reader continues, or null until a learner has sent something. The position
-     * also advances past values that the reader skips, such as those of other streams.
+     * Returns the position at which this reader continues, or null if no learner has answered the reader yet. The
+     * position also advances past values that the reader skips, such as those of other streams.
      */
     public @Nullable Position position() {
         Place next = feed.next();

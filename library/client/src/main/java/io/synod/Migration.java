@@ -12,8 +12,8 @@ public interface Migration {
      * begins with a version above 1.
      *
      * @param from the number of the version that was active
-     * @param to the number of the version that is being activated. It is lower than this class's own number when a
-     *     process replays an old activation
+     * @param to the number of the version that is being activated. When a process replays an old activation from the
+     *     log, this number is lower than the {@link Version} of the object's class
      */
     void migrate(int from, int to);
 }

@@ -6,12 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A place in a log, which is the same at every learner. To resume reading later, an application stores the position
- * that follows the last value that it has handled.
+ * The place of a value in a log. A value has the same position on every node of the cluster. To resume reading later,
+ * an application stores the position that follows the last value that it has handled.
  *
  * @param log the id of the log, 16 hexadecimal digits
- * @param instance the number of the consensus instance, counted from 1
- * @param index the index among the values that were delivered at that instance, counted from 0
+ * @param instance the number of the consensus instance, counted from 1. An instance is one slot of the log, and can
+ *     hold several values
+ * @param index the index among the values of that instance, counted from 0
  */
 public record Position(String log, long instance, int index) {
 
@@ -28,12 +29,12 @@ public record Position(String log, long instance, int index) {
         return new Position(log.toString(), instance, index);
     }
 
-    /** Returns the first position behind a read point. */
+    /** Returns the first position after the instance of the given read point. */
     static Position after(ReadPoint point) {
         return of(point.logId(), point.instance() + 1, 0);
     }
 
-    /** Returns the position that follows this one, which is where reading continues. */
+    /** Returns the following position. A reader that has handled the value at this position continues there. */
     public Position next() {
         return new Position(log, instance, index + 1);
     }

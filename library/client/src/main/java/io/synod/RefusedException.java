@@ -10,8 +10,8 @@ public final class RefusedException extends SynodException {
     /** Why a value was refused. */
     public enum Reason {
         /**
-         * The cluster could not take the value before the deadline, because it had no leader, had no room, or did not
-         * answer. Another attempt may succeed.
+         * The cluster could not take the value before the deadline, because the cluster had no leader, had no room, or
+         * did not answer. Another attempt may succeed.
          */
         UNAVAILABLE,
         /** The value exceeds the largest size that the cluster allows. */

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * This process's copy of a replicated object. Every process that replicates the object has a copy with the same state.
  * Commands go through the log and run at every copy in the same order, while queries run only at this copy.
- * {@link Synod#replicate} creates an instance.
+ * {@link Synod#replicate} creates a {@code Replicated}.
  *
- * <p>This class is thread-safe. A command must not call it.
+ * <p>This class is thread-safe. A command must not call the methods of this class.
  */
 public final class Replicated<T> implements AutoCloseable {
 
@@ -60,9 +60,9 @@ public final class Replicated<T> implements AutoCloseable {
     }
 
     /**
-     * Returns a proxy for linearizable queries. Such a query sees every command that returned before the query was
-     * called, at any copy. Queries write nothing to the log, and all queries that wait at the same time share one
-     * request to the acceptors.
+     * Returns a proxy for linearizable queries. Such a query sees the effect of every command that had already
+     * returned, at any copy, when the query was called. Queries write nothing to the log, and all queries that wait at
+     * the same time share one request to the acceptors.
      */
     public T read() {
         return read;
@@ -89,9 +89,9 @@ public final class Replicated<T> implements AutoCloseable {
     }
 
     /**
-     * Calls one command as {@link #async(Function)} does, but holds it back briefly so that it can share an instance of
-     * the log with the next command. Use it for a command that the same thread often follows with another at once, such
-     * as the release of a lock. The command is held back for 10 to 20 ms at most, and commands keep their order.
+     * Calls one command as {@link #async(Function)} does, but holds the command back briefly so that it can be sent
+     * together with the next command. Use this method when a thread often calls another command right afterwards, as it
+     * does after releasing a lock. The command is held back for 10 to 20 ms at most, and commands keep their order.
      */
     public <R> CompletableFuture<R> asyncWithNext(Function<T, R> command) {
         return async(command, Sending.WITH_NEXT);
@@ -132,9 +132,9 @@ public final class Replicated<T> implements AutoCloseable {
      * calls those commands. The listener does not get the events of commands that this copy only replays, for example
      * after a restart.
      *
-     * <p>Listeners run one at a time, in the order of the log, on a thread of their own. They may call this object.
-     * Listeners can miss events, for example when they are 100,000 events behind, and {@link Synod#copyWarnings} then
-     * reports that.
+     * <p>Listeners run one at a time, in the order of the log, on a thread of their own. They may call this replicated
+     * object. Listeners can miss events, for example when they are 100,000 events behind. {@link Synod#copyWarnings}
+     * then reports the missed events.
      *
      * @param type the class of the events that the listener gets; other events are left out
      */
@@ -148,7 +148,7 @@ public final class Replicated<T> implements AutoCloseable {
     }
 
     /**
-     * Returns the number of the active {@link Version}, as a linearizable query would see it.
+     * Returns the number of the active {@link Version}. The result is as up to date as a query through {@link #read}.
      *
      * @throws SynodException if the cluster does not answer, or this copy has stopped
      */
@@ -162,8 +162,8 @@ public final class Replicated<T> implements AutoCloseable {
 
     /**
      * Activates the version of this process's code, unless that version is already active. The activation takes about
-     * two seconds, during which copies with older code can prevent it. Afterwards, no process can go back to an older
-     * version.
+     * two seconds, during which copies with older code can prevent the activation. Afterwards, no process can go back
+     * to an older version.
      *
      * @throws NotActiveException if a running copy has older code, or the migration fails
      * @throws SynodException if the cluster does not answer, or this copy has stopped
@@ -176,7 +176,10 @@ public final class Replicated<T> implements AutoCloseable {
         }
     }
 
-    /** Returns the last instance of the log whose commands have all run at this copy, or 0 if there is none. */
+    /**
+     * Returns how far this copy has applied the log. The result is the last {@linkplain Position#instance instance}
+     * whose commands have all run at this copy, or 0 if there is no such instance.
+     */
     public long applied() {
         return object.applied();
     }
@@ -192,7 +195,7 @@ public final class Replicated<T> implements AutoCloseable {
 
     /**
      * Closes this copy. The copies in other processes keep running. The call waits up to a second for pending commands
-     * of {@link #asyncWithNext}, and up to another second for a last snapshot.
+     * of {@link #asyncWithNext}, and up to another second to store a last snapshot.
      */
     @Override
     public void close() {

@@ -13,6 +13,6 @@ public interface Snapshots {
     /** Writes the whole state. */
     void save(OutputStream out) throws IOException;
 
-    /** Replaces the whole state with one that {@link #save} wrote, at this copy or at another one. */
+    /** Replaces the whole state with a snapshot that {@link #save} wrote, at this copy or at another copy. */
     void restore(InputStream in) throws IOException;
 }

@@ -9,8 +9,8 @@ import java.lang.annotation.Target;
 
 /**
  * Names the codec for a type that the library cannot store by itself. Put this annotation on the interface of the
- * replicated object. The codec is used wherever exactly that type is declared. It must encode equal values as the same
- * bytes, and must always be able to decode what its earlier versions wrote.
+ * replicated object. The codec is used wherever exactly that type is declared. The codec must encode equal values as
+ * the same bytes, and must always be able to decode the bytes that its earlier versions wrote.
  */
 @Documented
 @Target(ElementType.TYPE)
@@ -24,7 +24,7 @@ public @interface StoredBy {
     /** The codec for the type. It must have a constructor without arguments. */
     Class<? extends Codec<?>> codec();
 
-    /** Holds several of these annotations. */
+    /** Holds several {@link StoredBy} annotations of one interface. */
     @Documented
     @Target(ElementType.TYPE)
     @Retention(RetentionPolicy.RUNTIME)

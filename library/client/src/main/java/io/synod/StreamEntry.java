@@ -8,7 +8,7 @@ import java.util.Map;
  * A value of the log, together with its position, time, streams and headers.
  *
  * @param position the value's position in the log
- * @param time the log's time at the value, or {@link Instant#EPOCH} if the value has no time
+ * @param time the log's time when the value was appended, or {@link Instant#EPOCH} if the value has no time
  * @param streams the streams that the value belongs to; may be empty
  * @param headers the value's headers; may be empty
  */

@@ -22,7 +22,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to a cluster. An application has one, and closes it at the end. Thread-safe.
+ * A connection to a cluster. An application needs only one connection, and closes it at shutdown. Thread-safe.
  *
  * <pre>{@code
  * try (Synod synod = Synod.connect(Path.of("cluster.properties"))) {
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Synod implements AutoCloseable {
 
-    /** A client node of this process, with what writes and what reads through it. */
+    /** A client node of this process, together with the objects that write and read the log through that node. */
     private record OwnNode(Appender appender, LocalLog log, ConditionalAppends appends) {}
 
     private final Attachment attachment;
@@ -43,7 +43,10 @@ public final class Synod implements AutoCloseable {
     private @Nullable OwnNode commands;
     private boolean closed;
 
-    /** The embedded library calls this constructor through a method handle, so that no internal type stands in the API. */
+    /**
+     * Creates a connection. This constructor is private, so that the public API mentions no internal type.
+     * {@code synod-embedded} calls it through a method handle.
+     */
     private Synod(Attachment attachment) {
         this.attachment = attachment;
         this.learners = attachment.learners();
@@ -51,7 +54,7 @@ public final class Synod implements AutoCloseable {
 
     /**
      * Connects to the cluster that a cluster file describes. {@code synod up} writes such a file, and you can also
-     * write one by hand.
+     * write the file by hand.
      *
      * @throws SynodException if the file does not describe a cluster. The message says why in one line
      */
@@ -72,8 +75,8 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
-     * Connects to the cluster that the properties describe. They have the same names as the lines of a cluster file,
-     * such as {@code paxos.cluster.acceptors}.
+     * Connects to the cluster that the properties describe. The properties have the same names as the lines of a
+     * cluster file, such as {@code paxos.cluster.acceptors}.
      *
      * @throws SynodException if the properties do not describe a cluster. The message says why in one line
      */
@@ -115,7 +118,12 @@ public final class Synod implements AutoCloseable {
         return started;
     }
 
-    /** @param forApplication whether the application gets the outcomes. It needs the index of a value then, for which a learner may be asked */
+    /**
+     * Starts a client node.
+     *
+     * @param forApplication whether the application gets the outcomes of the submitted values directly. If so, each
+     *     outcome needs the value's index, and the node may have to ask a learner for that index
+     */
     private OwnNode start(boolean forApplication) {
         try {
             Appender appender = Appender.start(attachment.nodes(),
@@ -137,9 +145,9 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
-     * Returns the linearizable read point. Every value that was in the log before this call, whichever process appended
-     * it, comes before that position. The call writes no value to the log, and all callers that wait at the same time
-     * share one request to the acceptors.
+     * Returns the current end of the log. The result is linearizable: every value that any process appended before this
+     * call comes before the returned position. The call writes no value to the log, and all callers that wait at the
+     * same time share one request to the acceptors.
      *
      * @return a future of the position, which fails with a {@link SynodException} if too few acceptors answer.
      *     Callbacks of the future run on a thread of this library, and should not block that thread
@@ -158,7 +166,8 @@ public final class Synod implements AutoCloseable {
      *
      * @param name the object's name in the log, of 1 to 100 bytes. Objects with different names can share one log
      * @param type the object's interface, whose methods are marked {@link Command} or {@link Query}
-     * @param object a new instance, which becomes this process's copy. No other code may use it from now on
+     * @param object a newly created object, which becomes this process's copy. No other code may use the object from
+     *     now on
      * @throws IllegalArgumentException if a method is neither a command nor a query, or if a parameter, a result or a
      *     field has a type that cannot be stored
      */
@@ -180,8 +189,8 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
-     * Returns one line for each open copy of a replicated object that answers no calls in this process, whether
-     * temporarily or permanently. The line gives the reason.
+     * Describes the copies of replicated objects in this process that have stopped answering calls, temporarily or
+     * permanently. The list has one line for each such copy, with the reason. Closed copies are left out.
      */
     public synchronized List<String> stoppedCopies() {
         List<String> lines = new ArrayList<>();
@@ -195,8 +204,8 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
-     * Returns one line for each problem that does not stop a copy from answering calls, such as snapshots that learners
-     * refuse.
+     * Describes the problems of copies of replicated objects that still answer calls, with one line for each problem.
+     * For example, learners may refuse a copy's snapshots.
      */
     public synchronized List<String> copyWarnings() {
         return open.stream().flatMap(replicated -> replicated.warnings().stream()).toList();
@@ -208,8 +217,8 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
-     * Closes this connection and its replicated objects, and stops the embedded replica if there is one. Every value
-     * that is still under way gets an outcome.
+     * Closes this connection and its replicated objects, and stops the embedded replica if there is one. The future of
+     * every value that is still waiting for its outcome is completed, normally or with an exception.
      */
     @Override
     public void close() {

@@ -5,8 +5,8 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when the cluster or a copy of a replicated object fails. Subclasses say what is known about a value, such as
- * whether it can be in the log.
+ * Thrown when the cluster or a copy of a replicated object fails. The subclass tells you more about the failure, such
+ * as whether the value may be in the log.
  */
 public class SynodException extends RuntimeException {
 
@@ -22,7 +22,10 @@ public class SynodException extends RuntimeException {
         super(message, cause);
     }
 
-    /** Returns the exception that an application gets for a failure of the machinery, also for one that a future has wrapped. */
+    /**
+     * Converts an internal failure to the exception that the application gets. If the failure is a
+     * {@link CompletionException}, its cause is converted.
+     */
     static SynodException of(Throwable failure) {
         String message = String.valueOf(failure.getMessage());
         Throwable cause = failure.getCause();

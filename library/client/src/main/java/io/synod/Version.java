@@ -9,9 +9,10 @@ import java.lang.annotation.Target;
 /**
  * Gives the class of a replicated object a version number. A class without this annotation has version 1.
  *
- * <p>You can add to a class without changing the number. Raise the number to remove a field, a record component, an
- * enum constant, a case of a sealed type or a command, or to run a {@link Migration}. A process cannot run the object
- * if its number is below that of the active version.
+ * <p>You can add commands and fields to a class without changing the number. Raise the number to remove a field, a
+ * record component, an enum constant, a case of a sealed type or a command, or to run a {@link Migration}. A process
+ * cannot run the object if the process's version number is below the number of the active version, which the log
+ * records.
  */
 @Documented
 @Target(ElementType.TYPE)

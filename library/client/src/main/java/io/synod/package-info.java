@@ -1,7 +1,7 @@
 /**
  * The library that applications use. {@link io.synod.Synod} connects to a cluster, and {@link io.synod.Log} appends to
- * the log and reads it. {@link io.synod.Replicated} keeps an object of the application in the same state in every
- * process.
+ * the log and reads it. {@link io.synod.Replicated} gives every process a copy of an application's object, and keeps
+ * the copies equal.
  */
 @NullMarked
 package io.synod;

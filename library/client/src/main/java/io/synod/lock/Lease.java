@@ -16,18 +16,24 @@ import java.util.function.LongFunction;
  */
 public final class Lease implements AutoCloseable {
 
-    /** So much earlier than others does the holder take a lease for over, since clocks do not run alike. */
+    /**
+     * The holder treats its lease as over this much earlier than other processes do, as a fraction of the lease's
+     * length. The margin allows for clocks that run at different speeds.
+     */
     private static final double MARGIN = 0.1;
-    /** A lease that is shorter than a round trip can never be confirmed in time. */
+    /** Limits the attempts to confirm a lease, because a lease shorter than a round trip can never be confirmed. */
     private static final int CONFIRMATIONS_MAX = 3;
 
     private final Locks locks;
     private final String key;
     private final long fencingNumber;
     private final boolean renewed;
-    /** Held while a renewal is sent, so that the log has them in the order of this process. */
+    /** Held while a renewal is sent, so that renewals reach the log in the order in which this process made them. */
     private final ReentrantLock sending = new ReentrantLock();
-    /** Counts the changes of the lease's length, each of which outdates the renewals before it. */
+    /**
+     * Counts the changes of the lease's length. A renewal that was sent before the latest change no longer extends the
+     * lease.
+     */
     private final AtomicLong term = new AtomicLong();
     private volatile long leaseMillis;
     private volatile long endNanos;
@@ -42,7 +48,10 @@ public final class Lease implements AutoCloseable {
         extend(sentNanos, leaseMillis);
     }
 
-    /** It holds for a lease from the moment on that the last renewal was sent, which others saw later at the earliest. */
+    /**
+     * Makes the lease last for {@code millis}, less the margin, from the time at which the request or renewal was sent.
+     * Counting from that time is safe, because other processes can only have seen the request or renewal later.
+     */
     private void extend(long sentNanos, long millis) {
         leaseMillis = millis;
         renewalNanos = sentNanos + TimeUnit.MILLISECONDS.toNanos(millis) / 3;
@@ -59,9 +68,9 @@ public final class Lease implements AutoCloseable {
     }
 
     /**
-     * Returns the fencing number, which is higher than that of every earlier holder of any lock in the same set of
-     * locks. Send it with each request to the resource that the lock protects. The resource should refuse a request
-     * whose number is lower than one that it has already seen. Then a holder that was paused for longer than its lease
+     * Returns the fencing number, which is higher than the number of every earlier holder of any lock in the same set
+     * of locks. Send the number with each request to the resource that the lock protects. The resource should refuse a
+     * request if the resource has already seen a higher number. Then a holder that was paused for longer than its lease
      * can do no harm.
      */
     public long fencingNumber() {
@@ -75,7 +84,7 @@ public final class Lease implements AutoCloseable {
         return over;
     }
 
-    /** Whether this process certainly holds the lock at this moment. */
+    /** Returns whether this process certainly holds the lock at this moment. */
     public boolean isHeld() {
         return !over && System.nanoTime() - endNanos < 0;
     }
@@ -88,7 +97,10 @@ public final class Lease implements AutoCloseable {
         return Duration.ofNanos(over ? 0 : Math.max(0, endNanos - System.nanoTime()));
     }
 
-    /** Returns whether a grant still holds. It may have been made long ago; only a renewal says from when on it holds. */
+    /**
+     * Returns whether this process still has the lock that it was just granted. After a long wait, the process cannot
+     * tell when the grant was made. So if a renewal is due, this method renews the lease to get a known start time.
+     */
     boolean confirm() {
         boolean isOld = System.nanoTime() - renewalNanos >= 0;
         for (int i = 0; isOld && i < CONFIRMATIONS_MAX; i++) {
@@ -102,7 +114,12 @@ public final class Lease implements AutoCloseable {
         return !over;
     }
 
-    /** @param renewal sends one for so many milliseconds, without waiting, and tells whether the lock was still held */
+    /**
+     * Sends a renewal if this lease is renewed automatically and a renewal is due.
+     *
+     * @param renewal sends a renewal for the given number of milliseconds, and returns a future that says whether the
+     *     lock was still held
+     */
     void renewIfDue(LongFunction<CompletableFuture<Boolean>> renewal) {
         long now = System.nanoTime();
         if (!renewed || over || now - renewalNanos < 0 || !sending.tryLock()) {
@@ -149,13 +166,13 @@ public final class Lease implements AutoCloseable {
         if (over) {
             return false;
         }
-        // Sending may wait for room, so another thread does it.
+        // Sending blocks while too many commands are pending, so another thread sends the renewal.
         CompletableFuture<Void> answered = CompletableFuture.completedFuture(time.toMillis())
                 .thenComposeAsync(this::send, Thread::startVirtualThread);
         try {
             answered.get(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException ignored) {
-            // Without an answer the lease ends when it would have ended anyway, which the result tells.
+            // Without an answer, the lease is not extended. The result says whether the old lease still lasts.
         }
         return isHeld();
     }
@@ -171,7 +188,11 @@ public final class Lease implements AutoCloseable {
         }
     }
 
-    /** A shorter lease counts before it is sent: others may see it though this process never hears the outcome. */
+    /**
+     * Records the lease length that is about to be sent, and returns the value of {@link #term} for that renewal. A
+     * shorter lease takes effect here before it is sent, because other processes may see the renewal even if this
+     * process never gets the answer.
+     */
     private synchronized long beginTerm(long sentNanos, long millis) {
         if (millis == leaseMillis) {
             return term.get();

@@ -5,51 +5,64 @@ import io.synod.Query;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who holds which lock, and who waits for it. No command decides by time: whoever waits measures how long there was no renewal, and says
- * which one it saw last.
+ * The replicated table of the holder and the waiting requests of each lock. No command uses a clock to decide who holds
+ * a lock. Instead, a waiting process measures how long the holder has not renewed the lock, and then calls
+ * {@link #expire} with the last renewal that it saw.
  */
 interface LockTable {
 
     /**
-     * Who holds a lock.
+     * The holder of a lock.
      *
-     * @param process who asked for it, drawn at random
-     * @param number the number of its question
+     * @param process the random id of the process that asked for the lock
+     * @param number the number that the process gave its request
      * @param fence the fencing number
-     * @param renewals how often it was renewed
-     * @param leaseMillis how long it holds without a renewal
+     * @param renewals how often the holder has renewed the lock
+     * @param leaseMillis how long the holder keeps the lock without a renewal
      */
     record Holder(long process, long number, long fence, long renewals, long leaseMillis) {}
 
-    /** Returns the fencing number, or 0 if another holds the lock. Who waits comes next in its turn, unless it leaves. */
+    /**
+     * Grants a free lock and returns the fencing number, or returns 0 if the lock is held. If the lock is held and
+     * {@code waits} is true, the request joins the lock's queue until it is granted or {@link #leave} removes it.
+     */
     @Command
     long acquire(String key, long process, long number, long leaseMillis, boolean waits);
 
-    /** Returns whether the lock was still held under that number. */
+    /** Renews a lock, and returns whether the lock was still held under the given fencing number. */
     @Command
     boolean renew(String key, long fence, long leaseMillis);
 
-    /** Returns whether the lock was still held under that number. */
+    /** Releases a lock, and returns whether the lock was still held under the given fencing number. */
     @Command
     boolean release(String key, long fence);
 
-    /** Waits no more. Returns the fencing number if the lock was granted meanwhile, or else 0. */
+    /**
+     * Removes a request from the lock's queue. Returns the fencing number if the request has meanwhile been granted the
+     * lock, and 0 otherwise.
+     */
     @Command
     long leave(String key, long process, long number);
 
-    /** Takes the lock from a holder that was not heard of for its lease, unless it has renewed since. */
+    /**
+     * Takes the lock from a holder whose lease has run out, and returns whether the lock was taken. The holder keeps
+     * the lock if its count of renewals is no longer {@code renewals}.
+     */
     @Command
     boolean expire(String key, long fence, long renewals);
 
-    /** Whether a question waits for its turn. */
+    /** Returns whether a request is in the lock's queue. */
     @Query
     boolean isWaiting(String key, long process, long number);
 
-    /** Returns for how many milliseconds a holder has certainly not renewed its lock, as far as this copy knows. */
+    /**
+     * Returns a lower bound on the milliseconds since the holder got or last renewed the lock, as far as this copy
+     * knows. Returns 0 if the current holder has another fencing number or count of renewals.
+     */
     @Query
     long silentMillis(String key, long fence, long renewals);
 
-    /** Who holds the lock; null for nobody. */
+    /** Returns the holder of the lock, or null if the lock is free. */
     @Query
     @Nullable
     Holder holder(String key);

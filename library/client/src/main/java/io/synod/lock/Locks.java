@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Named locks, each of which is held by at most one process at a time. Waiting callers get a lock in the order in which
  * they asked for it. Thread-safe.
  *
- * <p>Each lock is a lease, so a process that ends or hangs loses its locks. A contender takes a lock over when it has
- * seen no renewal for the length of the lease. The contender measures that time with its own clock, and uses the log's
- * time for the period before it started.
+ * <p>Each lock is a lease, so a process that ends or hangs loses its locks. A waiting process takes a lock over when it
+ * has seen no renewal for the length of the lease. The waiting process measures that time with its own clock. If the
+ * last renewal came before the process started, the process uses the log's time instead.
  *
  * <pre>{@code
  * Locks locks = new Locks(synod, "locks");
@@ -41,7 +41,10 @@ public final class Locks implements AutoCloseable {
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long RENEWAL_MILLIS = 100;
 
-    /** What a contender has seen of a lock: its renewals, and since when there was no other. */
+    /**
+     * This process's last observation of a lock: the holder's fencing number, the holder's count of renewals, and the
+     * time at which this process first saw those two numbers.
+     */
     private record Seen(long fence, long renewals, long sinceNanos) {}
 
     private final Replicated<LockTable> replicated;
@@ -127,7 +130,7 @@ public final class Locks implements AutoCloseable {
                 }
                 throw e;
             }
-            // Otherwise it was granted, and lost again before this process heard of it.
+            // The lock was not granted, or was granted and lost again before this process learned of the grant.
             if (System.nanoTime() - deadlineNanos >= 0) {
                 return null;
             }
@@ -153,7 +156,7 @@ public final class Locks implements AutoCloseable {
         }
     }
 
-    /** Takes back a question that may be in the log, so that others need not wait out its lease. */
+    /** Withdraws a request that may be in the log, so that other processes need not wait for its lease to run out. */
     private void withdraw(String key, long number) {
         try {
             var unused = replicated.async(table -> table.leave(key, process, number)).thenAccept(fence -> {
@@ -162,7 +165,7 @@ public final class Locks implements AutoCloseable {
                 }
             });
         } catch (SynodException ignored) {
-            // The copy has stopped, which the caller is told; the lease runs out.
+            // The copy has stopped, and the caller gets an exception anyway. The lease will run out by itself.
         }
     }
 
@@ -179,7 +182,10 @@ public final class Locks implements AutoCloseable {
         }
     }
 
-    /** Waits for the turn; returns the fencing number, or 0 if it did not come in time. */
+    /**
+     * Waits until the request is granted the lock. Returns the fencing number, or 0 if the lock was not granted in
+     * time.
+     */
     private long await(String key, long number, CompletableFuture<Holder> turn, long deadlineNanos)
             throws InterruptedException {
         while (true) {
@@ -194,7 +200,7 @@ public final class Locks implements AutoCloseable {
                 return holder.fence();
             }
             if (!replicated.local().isWaiting(key, process, number)) {
-                // This copy may have passed the grant by a snapshot.
+                // This copy may have missed the grant by loading a snapshot. If so, leave returns the fencing number.
                 return table().leave(key, process, number);
             }
         }
@@ -211,8 +217,8 @@ public final class Locks implements AutoCloseable {
     }
 
     /**
-     * Takes a lock from its holder if that was not heard of for its lease. Returns for how many more nanoseconds the
-     * holder has its lock at least; 0 if it has lost it, or there is none.
+     * Takes a lock from its holder if the holder has not renewed it for the length of the lease. Returns the
+     * nanoseconds that are left of the holder's lease, or 0 if the lease has run out or the lock is free.
      */
     private long expireIfSilent(String key) {
         Holder holder = replicated.local().holder(key);
@@ -233,19 +239,19 @@ public final class Locks implements AutoCloseable {
         return 0;
     }
 
-    /** Renews each lease that is due after a third of its time. */
+    /** Renews each lease that is due for an automatic renewal, which is after a third of the lease's length. */
     private void renewAll() {
         for (Lease lease : held) {
             lease.renewIfDue(millis -> renew(lease, millis));
         }
     }
 
-    /** Sends a renewal without waiting. The result tells whether the lock was still held. */
+    /** Sends a renewal without waiting for the answer. The future says whether the lock was still held. */
     CompletableFuture<Boolean> renew(Lease lease, long millis) {
         return replicated.async(table -> table.renew(lease.key(), lease.fencingNumber(), millis));
     }
 
-    /** The lease was lost: there is nothing to renew or to release. */
+    /** Stops tracking a lost lease, which needs neither a renewal nor a release. */
     void forget(Lease lease) {
         held.remove(lease);
     }
@@ -255,7 +261,7 @@ public final class Locks implements AutoCloseable {
         var unused = replicated.asyncWithNext(table -> table.release(lease.key(), lease.fencingNumber()));
     }
 
-    /** Releases all locks that were acquired through this instance, and closes it. */
+    /** Releases all locks that were acquired through this {@code Locks} object, and closes the object. */
     @Override
     public void close() {
         renewals.shutdownNow();

@@ -9,10 +9,16 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The table itself. Every copy is the same, but for who is told of a lock that passes on, and for when it has heard of holders. */
+/**
+ * This process's copy of the {@link LockTable}. All copies have the same state, except for the transient fields. Those
+ * fields hold this process's listener and clocks, and the times at which this process saw grants and renewals.
+ */
 final class LocksInMemory implements LockTable {
 
-    /** Is told in which turn a lock was granted to one that waited. Called where commands run, so it must not wait. */
+    /**
+     * Is notified when a lock passes to a waiting request. The listener runs on the thread that runs commands, so it
+     * must not block.
+     */
     @FunctionalInterface
     interface Listener {
         void granted(Holder holder);
@@ -25,10 +31,10 @@ final class LocksInMemory implements LockTable {
         private final Deque<Waiting> waiting = new ArrayDeque<>();
     }
 
-    /** What a copy knows of time. Tests have their own. */
+    /** Supplies the log's time, and says whether a command is being replayed. Tests have their own implementation. */
     interface Clocks {
 
-        /** Returns the log's time in milliseconds since 1970; 0 if it has none. */
+        /** Returns the log's time in milliseconds since 1970; 0 if the log has no time. */
         default long logMillis() {
             return CommandContext.hasTime() ? CommandContext.now().toEpochMilli() : 0;
         }
@@ -38,10 +44,10 @@ final class LocksInMemory implements LockTable {
         }
     }
 
-    /** When this process saw a holder's grant or last renewal come. */
+    /** A holder, and the {@link System#nanoTime} at which this process saw the holder's grant or last renewal. */
     private record Heard(Holder holder, long nanos) {}
 
-    /** The log's times under two leaders may differ by so much. */
+    /** The most by which the log's time may differ between two leaders of the cluster. */
     private static final long TIME_ERROR_MILLIS = 1_000;
 
     private final transient Map<String, Heard> heard = new HashMap<>();
@@ -85,7 +91,10 @@ final class LocksInMemory implements LockTable {
         }
     }
 
-    /** The log's time counts only for what happened before this copy started. For all else this process's own clock does. */
+    /**
+     * Measures with this process's own clock if this copy has seen the grant or renewal happen. Uses the log's time if
+     * this copy knows the grant or renewal only from a replay or a snapshot.
+     */
     @Override
     public long silentMillis(String key, long fence, long renewals) {
         Holder holder = holder(key);

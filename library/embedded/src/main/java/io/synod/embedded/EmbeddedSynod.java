@@ -17,9 +17,9 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a replica inside the application. The application uses it through a {@link Synod}, just as it would use a
- * cluster of services. Closing that {@code Synod} stops the replica and ends its threads. The replica's directory can
- * then be opened again.
+ * Runs a replica inside the application. A replica is a full member of a cluster: it votes on the log and stores it.
+ * The application uses the replica through a {@link Synod}, just as it would use a cluster of separate services.
+ * Closing that {@code Synod} stops the replica and ends its threads. The replica's directory can then be opened again.
  *
  * <pre>{@code
  * try (Synod synod = EmbeddedSynod.open(Path.of("data"))) { ... }
@@ -50,15 +50,15 @@ public final class EmbeddedSynod {
         return single().inMemory().start();
     }
 
-    /** Returns a builder for a single node that listens on no port. Use it to set properties of the node. */
+    /** Returns a builder for a single node that listens on no port. Use the builder to set properties of the node. */
     public static Builder single() {
         return new Builder(0, null);
     }
 
     /**
      * Returns a builder for a member of a cluster. The member receives datagrams at its own address in the list, and
-     * serves HTTP at that port plus 1,000. If the member's directory was used by a single node before, the other
-     * members are added to that node's log as soon as they are all running.
+     * serves HTTP at that port plus 1,000. If the member's directory belonged to a single node before, the cluster
+     * continues that node's log, and the other members join as soon as they are all running.
      *
      * @param id the member's index in the list, from 0. Only member 0 can use the directory of a former single node
      * @param members the {@code host:port} of all members, separated by commas. Every member must get the same list
@@ -109,7 +109,7 @@ public final class EmbeddedSynod {
         }
 
         /**
-         * Sets the file of the tokens with which callers may use this member over HTTP. The file has one line
+         * Sets the file that lists the tokens that this member accepts from HTTP callers. The file has one line
          * {@code NAME:ROLE:HASH} for each token.
          */
         public Builder tokensFile(Path file) {
@@ -117,8 +117,8 @@ public final class EmbeddedSynod {
         }
 
         /**
-         * Sets the file with this member's own token. The member sends that token when it catches up from a service
-         * that requires tokens.
+         * Sets the file with this member's own token. The member sends that token when it fetches missing parts of the
+         * log from a service that requires tokens.
          */
         public Builder tokenFile(Path file) {
             return property(PaxosProperties.HTTP_TOKEN_FILE.name(), file.toString());
@@ -133,15 +133,18 @@ public final class EmbeddedSynod {
             return this;
         }
 
-        /** Sets any property that a replica-service has, such as {@code paxos.learner.retention.age}. */
+        /**
+         * Sets any property that a standalone replica (a replica-service) has, such as
+         * {@code paxos.learner.retention.age}.
+         */
         public Builder property(String name, String value) {
             properties.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(value, name));
             return this;
         }
 
         /**
-         * Starts the node. The call does not wait for other members. If they are down, later calls on the returned
-         * {@code Synod} wait for them until the deadline of each call. If the disk is too full to open the stores, this
+         * Starts the node. The call does not wait for other members. If other members are down, each later call on the
+         * returned {@code Synod} waits for them until its deadline. If the disk is too full to open the stores, this
          * call logs the problem, and waits until there is room or the thread is interrupted.
          *
          * @throws SynodException if the node cannot start. The message names the cause in one line, and nothing is left

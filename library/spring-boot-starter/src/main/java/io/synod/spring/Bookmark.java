@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.integration.metadata.MetadataStore;
 
-/** The place where an inbound adapter keeps the position at which it reads on. */
+/** The place where an inbound channel adapter stores the position at which it continues to read. */
 sealed interface Bookmark {
 
     /** Returns the position; null if none was stored. */
@@ -20,11 +20,11 @@ sealed interface Bookmark {
      * Stores a position.
      *
      * @param from the position that was loaded or stored last
-     * @throws io.synod.ConflictException if the bookmark notices that another has moved it
+     * @throws io.synod.ConflictException if the bookmark detects that someone else has changed the stored position
      */
     void move(@Nullable Position from, Position to);
 
-    /** An entry of a metadata store. */
+    /** A bookmark that is stored as an entry of a metadata store. */
     record InStore(MetadataStore store, String key) implements Bookmark {
 
         @Override
@@ -39,7 +39,7 @@ sealed interface Bookmark {
         }
     }
 
-    /** A consumer of the log. */
+    /** A bookmark that is stored in the log, as the position of a named consumer. */
     record InLog<T>(Log<T> log, LogConsumer<T> consumer, String name) implements Bookmark {
 
         @Override

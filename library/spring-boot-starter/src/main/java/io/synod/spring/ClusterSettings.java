@@ -69,7 +69,7 @@ final class ClusterSettings {
         Map<String, String> lines = new LinkedHashMap<>();
         Binder binder = Binder.get(environment);
         for (String name : PropertyNames.all()) {
-            // A list may stand on one line or on several.
+            // A list may be written as one comma-separated value or as separate elements.
             binder.bind(name, Bindable.listOf(String.class)).ifBound(value -> lines.put(name, String.join(",", value)));
         }
         return lines;

@@ -9,12 +9,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundles;
 
-/** Starts the replica that {@code synod.embedded.*} describes. Only this class of the starter needs {@code synod-embedded}. */
+/**
+ * Starts the replica that {@code synod.embedded.*} describes. Only this class of the starter needs
+ * {@code synod-embedded}.
+ */
 final class EmbeddedSettings {
 
     private EmbeddedSettings() {}
 
-    /** @param paxos the application's properties under {@code paxos} */
+    /**
+     * Starts the replica, and returns the connection to it.
+     *
+     * @param paxos the application's properties whose names begin with {@code paxos.}
+     */
     static Synod start(SynodEmbeddedProperties embedded, @Nullable Path tokenFile, Map<String, String> paxos,
             @Nullable SslBundles bundles) {
         if (embedded.inMemory() == (embedded.directory() != null)) {

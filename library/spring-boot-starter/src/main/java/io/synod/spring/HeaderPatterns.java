@@ -8,8 +8,9 @@ import org.springframework.messaging.MessageHeaders;
 import org.springframework.util.PatternMatchUtils;
 
 /**
- * Says which headers pass between a message and a value of the log. Headers that steer a flow never pass: they mean nothing in another
- * process, and whoever may append could otherwise redirect a reader's replies and errors.
+ * Selects the headers that are copied between a message and a value of the log. Headers that control a flow, such as
+ * {@code replyChannel}, are never copied, because they mean nothing in another process. Copying them would also let
+ * anyone who can append redirect a reader's replies and errors.
  */
 final class HeaderPatterns {
 
@@ -29,12 +30,16 @@ final class HeaderPatterns {
             IntegrationMessageHeaderAccessor.REACTOR_CONTEXT, IntegrationMessageHeaderAccessor.ROUTING_SLIP,
             IntegrationMessageHeaderAccessor.SEQUENCE_DETAILS, IntegrationMessageHeaderAccessor.SEQUENCE_NUMBER,
             IntegrationMessageHeaderAccessor.SEQUENCE_SIZE, IntegrationMessageHeaderAccessor.SOURCE_DATA,
-            // The scatter-gather handler has no public constants for these.
+            // The scatter-gather handler has no public constants for these headers.
             "gatherResultChannel", "originalErrorChannel", "originalReplyChannel");
 
     private final List<String> patterns;
 
-    /** @throws IllegalArgumentException if a pattern is the name of a header that never passes */
+    /**
+     * Creates a selection from header names, in which an asterisk matches any characters.
+     *
+     * @throws IllegalArgumentException if a pattern is the name of a header that is never copied
+     */
     HeaderPatterns(String... patterns) {
         this.patterns = List.of(patterns);
         for (String pattern : patterns) {

@@ -43,7 +43,7 @@ public final class JacksonCodec<T> implements Codec<T> {
     /**
      * Returns a value as JSON in UTF-8.
      *
-     * @throws IllegalArgumentException if the mapper cannot write it
+     * @throws IllegalArgumentException if the mapper cannot write the value
      */
     @Override
     public byte[] encode(T value) {

@@ -25,12 +25,13 @@ import org.springframework.util.MimeType;
  * the log. A message that has the header {@link #KEY} is safe to send again. Thread-safe.
  *
  * <p>A value gets streams and headers only if the application asks for them, through {@link #setStreams},
- * {@link #setHeaderPatterns} or the header {@link #STREAMS}. As long as the application does not ask, the adapter also
- * works with a cluster that does not support streams.
+ * {@link #setHeaderPatterns} or the header {@link #STREAMS}. If the application uses none of these three, the adapter
+ * also works with a cluster that does not support streams.
  *
- * <p>If the application does ask, the adapter also copies the headers {@code traceparent} and {@code tracestate} to the
- * value, unless the message has an idempotency key. A repeated message is usually sent in another span, and the log
- * would treat a repeat with different headers as a different value.
+ * <p>If the application asks for streams or headers, the adapter also copies the tracing headers {@code traceparent}
+ * and {@code tracestate} to the value. It does not copy them from a message that has an idempotency key. A repeat of
+ * that message usually belongs to another tracing span, and the log would treat a repeat with different headers as a
+ * different value.
  */
 public final class LogMessageHandler<T> extends AbstractMessageHandler {
 
@@ -38,8 +39,8 @@ public final class LogMessageHandler<T> extends AbstractMessageHandler {
     public static final String KEY = "synod_key";
 
     /**
-     * The header that assigns a message's value to streams, in addition to those of {@link #setStreams}. It holds one
-     * name, or a collection or array of names.
+     * The header that assigns a message's value to streams, in addition to the streams given to {@link #setStreams}.
+     * The header holds one name, or a collection or array of names.
      */
     public static final String STREAMS = "synod_streams";
 
@@ -127,7 +128,10 @@ public final class LogMessageHandler<T> extends AbstractMessageHandler {
         return names;
     }
 
-    /** The headers are sorted, so that a repeat under a key has the same bytes. */
+    /**
+     * Returns the message headers to copy to the value. The headers are sorted, so that a message that is repeated
+     * under an idempotency key is encoded as the same bytes.
+     */
     private Map<String, String> headersOf(Message<?> message, boolean carriesTrace) {
         HeaderPatterns patterns = headerPatterns;
         Map<String, String> headers = new TreeMap<>();

@@ -32,16 +32,20 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     /** The header with the {@link Position} of a value. */
     public static final String POSITION = "synod_position";
 
-    /** The header with the log's time at a value, as an {@link Instant}; absent if the value has none. */
+    /**
+     * The header with the log's time when a value was appended, as an {@link Instant}. The header is absent if the
+     * value has no time.
+     */
     public static final String TIME = "synod_time";
 
     /**
-     * The header that lists the streams that a value belongs to; absent if the value belongs to none. Its name differs
-     * from {@link LogMessageHandler#STREAMS}, so that a flow does not append its results to the streams that it reads.
+     * The header that lists the streams that a value belongs to. The header is absent if the value belongs to no
+     * stream. The header's name differs from {@link LogMessageHandler#STREAMS}, so that a flow does not append its
+     * results to the streams that it reads.
      */
     public static final String RECEIVED_STREAMS = "synod_receivedStreams";
 
-    /** The header with the map of all headers of a value; absent if it has none. */
+    /** The header with the map of all headers of a value. This header is absent if the value has no headers. */
     public static final String RECEIVED_HEADERS = "synod_receivedHeaders";
 
     private static final Duration WAIT = Duration.ofSeconds(1);
@@ -72,9 +76,9 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
 
     /**
      * Creates an adapter that stores its position as a {@linkplain Log#consumer consumer}, so that operators can see
-     * how far behind it is. A new consumer begins with the earliest value that is retained. If another reader or an
-     * operator moves the consumer, the adapter logs that and continues from the new position. The cluster must support
-     * streams.
+     * how far behind the adapter is. A new consumer begins with the earliest value that is retained. If another reader
+     * or an operator moves the consumer, the adapter logs the conflict and continues from the new position. The cluster
+     * must support streams.
      *
      * @param log the log to read
      * @param consumer the consumer's name
@@ -134,7 +138,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
         started.thread.start();
     }
 
-    /** Waits up to 20 seconds until the message under way is handled and the position is stored. */
+    /** Waits up to 20 seconds until the current message is handled and the position is stored. */
     @Override
     protected void doStop() {
         Run ending = run;
@@ -159,7 +163,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
                 .setHeader(RECEIVED_HEADERS, entry.headers().isEmpty() ? null : entry.headers()).build();
     }
 
-    /** The adapter from one start to the next stop, on a thread of its own. */
+    /** One run of the adapter, from a start to the next stop. Each run has its own thread. */
     private final class Run {
 
         final Thread thread = Thread.ofPlatform().name("synod-" + key).daemon().unstarted(this::forwardUntilEnd);
@@ -169,10 +173,12 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
         private volatile @Nullable LogReader<T> reader;
         private final ConsumerPace pace = new ConsumerPace(System.nanoTime());
 
-        /** Where the adapter reads on; null if the bookmark says so. */
+        /**
+         * The position at which the adapter continues to read; null if that position must be loaded from the bookmark.
+         */
         private @Nullable Position next;
 
-        /** What the bookmark has, as far as this adapter knows. */
+        /** The position that the bookmark holds, as far as this adapter knows. */
         private @Nullable Position stored;
 
         private boolean isStored = true;
@@ -209,7 +215,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
         }
 
         private LogReader<T> open() {
-            // What was handled before a failure must not come again after a restart, however long the failure lasts.
+            // Store the position first, so that a restart during a long failure does not repeat handled messages.
             store();
             if (next != null) {
                 return selected.follow(next);
@@ -242,7 +248,11 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
             }
         }
 
-        /** Moves on past what was searched in vain. Otherwise retention would pass the reader of a quiet stream, and a consumer would seem behind. */
+        /**
+         * Advances the position past the part of the log that had no values for this adapter. Otherwise, while the
+         * adapter's streams get no values, retention would drop the stored position, and the adapter's consumer would
+         * seem to lag.
+         */
         private void keepUp(@Nullable Position searched) {
             if (searched != null && (isFiltered || bookmark instanceof Bookmark.InLog<?>)
                     && (stored == null
@@ -260,7 +270,8 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
             try {
                 bookmark.move(stored, next);
             } catch (ConflictException e) {
-                // An operator or another reader has moved the consumer, or a move of ours whose outcome was unknown. The log is right.
+                // The consumer was moved by an operator, by another reader, or by an earlier call of this adapter whose
+                // outcome was unknown. The position in the log is the valid one, so load it again.
                 next = null;
                 isStored = true;
                 throw e;

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 final class MetadataInMemory implements MetadataTable {
 
     /**
-     * A change of a key.
+     * A change of the value that is stored under a key.
      *
-     * @param before null if the key is new
-     * @param after null if the key is gone
+     * @param before the old value, or null if the key is new
+     * @param after the new value, or null if the key was removed
      */
     record Change(String key, @Nullable String before, @Nullable String after) {}
 

@@ -4,13 +4,13 @@ import io.synod.Command;
 import io.synod.Query;
 import org.jspecify.annotations.Nullable;
 
-/** Texts by their keys. */
+/** The replicated map of strings that holds the entries of a {@link SynodMetadataStore}. */
 interface MetadataTable {
 
     @Command
     void put(String key, String value);
 
-    /** Returns what was there before, which stays; null if there was nothing. */
+    /** Stores the value and returns null if the key is new. Otherwise keeps the existing value and returns it. */
     @Command
     @Nullable
     String putIfAbsent(String key, String value);

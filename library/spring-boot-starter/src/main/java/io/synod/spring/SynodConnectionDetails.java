@@ -18,7 +18,7 @@ public interface SynodConnectionDetails extends ConnectionDetails {
 
     /**
      * Returns properties with the same names as in a cluster file, such as {@code paxos.cluster.replicas} or
-     * {@code synod.token-file}. They override the lines of the file.
+     * {@code synod.token-file}. These properties override the lines of the file.
      */
     default Map<String, String> properties() {
         return Map.of();

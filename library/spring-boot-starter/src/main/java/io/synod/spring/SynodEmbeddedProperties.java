@@ -15,8 +15,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param members the host:port of all members of the cluster. Without members, the replica is a single node and listens
  *     on no port
  * @param id the index of this process in the list of members, from 0
- * @param keyFile the file with the cluster's keys. A member needs it unless it uses only the loopback interface
- * @param tokensFile the file of the tokens with which callers may use this member over HTTP
+ * @param keyFile the file with the cluster's keys. A member needs this file unless it uses only the loopback interface
+ * @param tokensFile the file that lists the tokens that this member accepts from HTTP callers
  * @param sslBundle the SSL bundle that this member uses for HTTPS, both as a server and as a client
  */
 @ConfigurationProperties(prefix = "synod.embedded", ignoreUnknownFields = false)

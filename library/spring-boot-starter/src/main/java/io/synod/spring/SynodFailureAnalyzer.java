@@ -4,7 +4,10 @@ import io.synod.SynodException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Ends a start that fails for the cluster's settings with the one line that says why, in place of a stack trace. */
+/**
+ * Prints a one-line reason instead of a stack trace when a {@link SynodException} stops the application from starting,
+ * for example because the cluster's settings are wrong.
+ */
 final class SynodFailureAnalyzer extends AbstractFailureAnalyzer<SynodException> {
 
     @Override

@@ -10,7 +10,11 @@ import java.util.stream.Stream;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
-/** Up while a learner can tell how far the log is, which takes a quorum of acceptors, and no copy or adapter has failed. Lesser problems of copies are details. */
+/**
+ * Reports the health of the connection to the cluster. The status is up if the cluster reports where the log ends,
+ * which needs a quorum of acceptors, and if no copy of a replicated object and no channel adapter has failed. Warnings
+ * of copies appear as details, and do not change the status.
+ */
 final class SynodHealthIndicator extends AbstractHealthIndicator {
 
     private static final long ANSWER_SECONDS_MAX = 2;

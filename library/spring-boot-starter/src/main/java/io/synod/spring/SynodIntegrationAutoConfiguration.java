@@ -11,8 +11,8 @@ import org.springframework.integration.metadata.MetadataStore;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /**
- * Configures a lock registry and a metadata store for Spring Integration, which would otherwise keep them in a
- * database. Both beans are lazy, because each one loads a copy of its state from the log.
+ * Configures a lock registry and a metadata store for Spring Integration, so that locks and metadata need no database.
+ * Both beans are lazy, because each bean loads a copy of its state from the log.
  */
 @AutoConfiguration(after = SynodAutoConfiguration.class)
 @ConditionalOnClass(LockRegistry.class)

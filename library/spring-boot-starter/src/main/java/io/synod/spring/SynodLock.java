@@ -23,7 +23,7 @@ public final class SynodLock implements DistributedLock {
 
     private static final Duration WITHOUT_END = Duration.ofNanos(Long.MAX_VALUE);
 
-    /** A lease ends soon when no more than one part in so many of its time is left. */
+    /** A lease counts as ending soon when its remaining time is at most its length divided by this number. */
     private static final int SOON_PARTS = 10;
 
     private final Locks locks;
@@ -32,7 +32,10 @@ public final class SynodLock implements DistributedLock {
     private final Set<SynodLock> held;
     private final ReentrantLock here = new ReentrantLock();
 
-    /** How often threads held the lock when they were told that it is lost, since they may still unlock that often. */
+    /**
+     * The hold count that each thread had when it learned that the lock was lost. The thread may still call
+     * {@link #unlock} that many times.
+     */
     private final Map<Thread, Integer> lostHolds = Collections.synchronizedMap(new WeakHashMap<>());
 
     private @Nullable Lease current;
@@ -110,7 +113,8 @@ public final class SynodLock implements DistributedLock {
         try {
             Lease before = current;
             acquired = before != null && isStillHeld(before, wait, timeToLive);
-            // One that was not renewed in time may be free still; to ask for it anew would be to wait for oneself.
+            // A lease that was not renewed in time may still hold the lock in the log. So ask for the lock again only
+            // if the lease is known to be over. Otherwise this thread would wait for its own lease.
             if (before == null || !acquired && before.isOver()) {
                 Duration left = wait.minusNanos(System.nanoTime() - begun);
                 Lease lease = locks.tryAcquire(key, left.isNegative() ? Duration.ZERO : left, timeToLive, renewed);
@@ -130,8 +134,9 @@ public final class SynodLock implements DistributedLock {
     }
 
     /**
-     * Ends the earlier holds of this thread if their lease is over. A leader that is told so does not unlock, and would otherwise
-     * keep the lock for ever once it has been elected again.
+     * Releases all holds of this thread if its lease has run out. When Spring Integration's leader initiator fails to
+     * lock again, it does not call {@link #unlock}. Without this method, the old holds would remain, and the initiator
+     * could never release the lock after its next election.
      */
     private void giveUpIfLost() {
         if (!here.isHeldByCurrentThread()) {
@@ -147,19 +152,20 @@ public final class SynodLock implements DistributedLock {
         while (here.isHeldByCurrentThread()) {
             here.unlock();
         }
-        // The release may have to wait for room, which a process that is cut off does not get.
+        // Release on another thread, because the call may block while this process is cut off from the cluster.
         Thread.startVirtualThread(() -> {
             try {
                 lapsed.close();
             } catch (SynodException ignored) {
-                // The locks are closed or have stopped, so nothing renews the lease.
+                // The Locks object is closed or has stopped, so nothing renews the lease, and it runs out.
             }
         });
     }
 
     /**
-     * Asks the cluster, for no longer than the wait, if the lease is over or would end soon. A leader that locks again at each
-     * heartbeat so finds out that it is cut off before another process can have the lock.
+     * Returns whether this process still holds the lock. If the lease has run out or ends soon, this method renews the
+     * lease, and waits for the answer for a time that {@code wait} limits. Spring Integration's leader initiator locks
+     * again at each heartbeat. So a leader that is cut off finds out before another process can get the lock.
      */
     private static boolean isStillHeld(Lease before, Duration wait, Duration timeToLive) throws InterruptedException {
         Duration soon = timeToLive.dividedBy(SOON_PARTS);
@@ -167,7 +173,7 @@ public final class SynodLock implements DistributedLock {
             return true;
         }
         if (!wait.equals(WITHOUT_END)) {
-            // A call without a wait still needs the time for one answer.
+            // Even a call with a wait of zero must allow time for the cluster to answer once.
             return before.renew(timeToLive, wait.isPositive() ? wait : soon);
         }
         return before.renew(timeToLive);
@@ -222,8 +228,8 @@ public final class SynodLock implements DistributedLock {
     }
 
     /**
-     * Returns the fencing number, which is higher than that of every earlier holder. The resource that the lock
-     * protects should refuse a request whose number is lower than one that it has already seen.
+     * Returns the fencing number, which is higher than the number of every earlier holder. The resource that the lock
+     * protects should refuse a request if the resource has already seen a higher number.
      *
      * @throws IllegalMonitorStateException if this thread does not hold the lock
      */

@@ -18,7 +18,10 @@ public final class SynodLockRegistry implements RenewableLockRegistry<SynodLock>
     private final Locks locks;
     private final Duration lease;
     private final Map<String, WeakReference<SynodLock>> known = new ConcurrentHashMap<>();
-    /** Those that are held, so that who unlocks finds the same lock again. */
+    /**
+     * Strong references to the locks that are held. They keep those locks from being garbage-collected, so that
+     * {@link #obtain} returns the same lock to the thread that unlocks.
+     */
     private final Set<SynodLock> held = ConcurrentHashMap.newKeySet();
 
     /**
@@ -43,12 +46,15 @@ public final class SynodLockRegistry implements RenewableLockRegistry<SynodLock>
             if (lock != null) {
                 return lock;
             }
-            // It was collected just now.
+            // The lock was garbage-collected just now, so remove its entry and try again.
             known.values().removeIf(reference -> reference.refersTo(null));
         }
     }
 
-    /** Renews the lock for a key by the length of the registry's lease. The calling thread must hold the lock. */
+    /**
+     * Renews the lock for a key, so that the lock lasts for the length of the registry's lease from now. The calling
+     * thread must hold the lock.
+     */
     @Override
     public void renewLock(Object key) {
         renewLock(key, lease);

@@ -8,7 +8,11 @@ import io.synod.Statistics;
 import io.synod.Synod;
 import java.util.function.ToDoubleFunction;
 
-/** {@code synod.submissions}, by outcome, {@code synod.submissions.under.way} in bytes, {@code synod.copies.stopped} and {@code synod.copies.warnings}. */
+/**
+ * Registers the meters of a {@link Synod}. They are the counter {@code synod.submissions}, which is tagged by outcome,
+ * and the gauges {@code synod.submissions.under.way} (in bytes), {@code synod.copies.stopped} and
+ * {@code synod.copies.warnings}.
+ */
 final class SynodMetrics implements MeterBinder {
 
     private final Synod synod;

@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The properties with which an application finds its cluster.
  *
- * @param clusterFile the file that describes the cluster, such as the one that {@code synod up} writes. The properties
+ * @param clusterFile the file that describes the cluster, such as the file that {@code synod up} writes. The properties
  *     synod.http, synod.token-file and synod.ca-file override the lines of this file. Without a file, the application's
  *     {@code paxos.} properties describe the cluster
  * @param http the HTTP addresses of nodes, such as {@code learner-0: 10.0.0.7:8800}. By default, a node's HTTP port is

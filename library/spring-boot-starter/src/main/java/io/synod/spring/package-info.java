@@ -1,4 +1,4 @@
-/** Synod in Spring Boot applications. */
+/** Auto-configuration of Synod for Spring Boot applications, and components for Spring Integration. */
 @NullMarked
 package io.synod.spring;
 

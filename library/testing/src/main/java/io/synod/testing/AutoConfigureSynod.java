@@ -10,10 +10,10 @@ import java.lang.annotation.Target;
 import org.springframework.test.annotation.DirtiesContext;
 
 /**
- * Gives a Spring test, such as a {@code @SpringBootTest}, a fresh {@link TestCluster} as a bean. The cluster's first
- * client becomes the application's {@link Synod}, regardless of the application's properties. Each test gets its own
- * cluster and its own application context. To let the tests of a class share both, annotate the class with
- * {@code @DirtiesContext}.
+ * Gives a Spring test, such as a {@code @SpringBootTest}, a fresh {@link TestCluster} as a bean. The client from
+ * {@link TestCluster#synod} becomes the application's {@link Synod}, regardless of the application's properties. Each
+ * test gets its own cluster and its own application context. To let the tests of a class share the cluster and the
+ * context, annotate the class with {@code @DirtiesContext}.
  */
 @Documented
 @Inherited

@@ -9,21 +9,24 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Who belongs to a cluster of containers, and what each container is told. Names are those of docker-compose.yml, such as
- * {@code acceptor-0}; each is the container's name in its network, too.
+ * Describes the nodes of a cluster in containers, and the environment variables of each container. Nodes have the same
+ * names as in docker-compose.yml, such as {@code acceptor-0}. A node's name is also the host name of its container in
+ * the cluster's network.
  *
- * @param acceptors how many acceptors there are
- * @param proposers how many proposers
- * @param learners how many learners; learner 0 may trim
- * @param clients how many client-services
- * @param keys what datagrams are sealed with; client-services are given what follows from it for clients
- * @param tokenHash the SHA-256, in hexadecimal, of the token that HTTP asks for
- * @param environment variables of every container, besides those that make it a member of the cluster
+ * @param acceptors the number of acceptors
+ * @param proposers the number of proposers
+ * @param learners the number of learners. Learner 0 may ask the acceptors to trim (drop) old parts of the log
+ * @param clients the number of client-services
+ * @param keys the keys that encrypt and authenticate datagrams. Client-services get only the client keys that are
+ *     derived from these keys
+ * @param tokenHash the SHA-256 hash, in hexadecimal, of the token that HTTP calls must send
+ * @param environment additional variables for every container, besides the variables that make the container a member
+ *     of the cluster
  */
 record ContainerPlan(int acceptors, int proposers, int learners, int clients, KeyRing keys, String tokenHash,
         Map<String, String> environment) {
 
-    /** Where the token is in each container, which shows it to others. */
+    /** The path of the token file in each container. A node sends this token when it calls other nodes over HTTP. */
     static final String TOKEN_FILE = "/tmp/cluster.token";
 
     private static final int PROPOSER_UDP = 7_600;
@@ -68,7 +71,7 @@ record ContainerPlan(int acceptors, int proposers, int learners, int clients, Ke
         return udpPort(node) + HTTP_ABOVE_UDP;
     }
 
-    /** What everybody is told of the cluster. */
+    /** Returns the environment variables that describe the cluster, which are the same for every container. */
     Map<String, String> clusterEnvironment() {
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put("PAXOS_CLUSTER_ACCEPTORS", addresses("acceptor", acceptors));
@@ -79,7 +82,7 @@ record ContainerPlan(int acceptors, int proposers, int learners, int clients, Ke
         return variables;
     }
 
-    /** What a node's container is told. */
+    /** Returns all environment variables of a node's container. */
     Map<String, String> environmentOf(String node) {
         Map<String, String> variables = clusterEnvironment();
         variables.put("PAXOS_ID", String.valueOf(id(node)));

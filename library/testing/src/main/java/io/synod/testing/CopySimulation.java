@@ -30,17 +30,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A run fails in three cases. First, copies return different results or reach different states, for example because
  * a command uses a clock, random numbers or the order of a {@code HashMap}. Second, a copy that was restored from a
- * snapshot differs from the others. Third, the calls are not linearizable: a result differs from that of running all
- * calls one after another in the order of the log.
+ * snapshot differs from the others. Third, the calls are not linearizable: a call returns a different result than it
+ * would if all calls ran one after another in the order of the log.
  *
  * <p>This class is not thread-safe.
  */
 public final class CopySimulation<T> {
 
-    /** What else is there for code to depend on: seconds, at the longest. */
+    /**
+     * The first few runs are replayed when this many milliseconds have passed since the simulation began. The delay is
+     * just over a second, so the replay exposes code that reads a clock, even in whole seconds.
+     */
     private static final long LATER_MILLIS = 1_010;
     private static final int REPEATED_LATER = 3;
-    /** How often: a run is so short that at one moment a clock may well look as it did. */
+    /**
+     * How often the first few runs are replayed. A single replay is so short that a clock could happen to give the same
+     * results as in the original run.
+     */
     private static final int REPEATS = 8;
 
     private final Class<T> type;
@@ -59,7 +65,7 @@ public final class CopySimulation<T> {
      * Creates a simulation, which the other methods configure.
      *
      * @param type the interface, as it is given to {@code Synod.replicate}
-     * @param copies creates the object in its initial state. It is called each time a copy starts or restarts
+     * @param copies creates the object in its initial state. The supplier is called each time a copy starts or restarts
      */
     public static <T> CopySimulation<T> of(Class<T> type, Supplier<? extends T> copies) {
         return new CopySimulation<>(type, copies);
@@ -69,7 +75,8 @@ public final class CopySimulation<T> {
      * Adds a kind of call. The simulation chooses each kind with the same probability.
      *
      * @param kind calls one or more methods on the object that it is given, and draws their arguments from the random
-     *     generator that it is given. The calls are only recorded at that moment, so each returns zero, false or null
+     *     generator that it is given. The calls are only recorded at that moment, so each call returns zero, false or
+     *     null
      */
     public CopySimulation<T> calls(BiConsumer<? super T, ? super Random> kind) {
         calls.add(kind);
@@ -105,7 +112,7 @@ public final class CopySimulation<T> {
     }
 
     /**
-     * Runs all seeds, and stops at the first one that fails.
+     * Runs all seeds, and stops at the first seed that fails.
      *
      * @throws AssertionError if a run fails. The message says what differed after which calls, and gives the seed that
      *     reproduces the failure
@@ -124,7 +131,7 @@ public final class CopySimulation<T> {
         }
         sleepUntil(begun + LATER_MILLIS * 1_000_000);
         for (int repeat = 0; repeat < REPEATS; repeat++) {
-            // Never the same pause twice, or all might fall into even milliseconds.
+            // Vary the pause. With equal pauses, every replay might begin in an even millisecond, for example.
             sleepUntil(System.nanoTime() + repeat * 1_000_000L);
             early.forEach(log -> log.replay(code));
         }

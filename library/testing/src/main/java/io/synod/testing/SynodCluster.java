@@ -42,9 +42,10 @@ import tools.jackson.databind.json.JsonMapper;
  * that submit or read values, and to see how they behave when parts of the cluster fail. Nodes have the same names as
  * in docker-compose.yml, such as {@code acceptor-0}. Each node can be killed, restarted, cut off or replaced.
  *
- * <p>HTTP ports are mapped to this host. UDP ports are not, so values are submitted through a client-service in the
- * cluster. Datagrams are sealed with a key that only this cluster has, and HTTP calls need the cluster's
- * {@link #token}. The containers run the images that the project's Dockerfile builds.
+ * <p>HTTP ports are mapped to this host. UDP ports are not mapped, so values are submitted through a client-service,
+ * which is a node that takes values over HTTP. Datagrams are encrypted and authenticated with a key that only this
+ * cluster has, and HTTP calls need the cluster's {@link #token}. The containers run the images that the project's
+ * Dockerfile builds.
  *
  * {@snippet :
  * try (SynodCluster cluster = SynodCluster.builder().proposers(2).learners(2).start()) {
@@ -59,7 +60,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class SynodCluster implements AutoCloseable {
 
-    /** The first value in the log. The cluster submits it at its start, to check that it takes values. */
+    /** The first value in the log. {@link Builder#start} submits this value to check that the cluster takes values. */
     public static final String FIRST_VALUE = "the cluster takes values";
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -67,7 +68,7 @@ public final class SynodCluster implements AutoCloseable {
     private static final Duration HTTP_MAX = Duration.ofSeconds(15);
     private static final long LOOK_NANOS = 50_000_000;
     private static final int TOKEN_BITS = 256;
-    /** By the user of the container, who is not that of the copy. */
+    /** The file mode that lets everyone read the token file. The container's user does not own the copied file. */
     private static final int READABLE = 0444;
     private static final int OK = 200;
     private static final int CREATED = 201;
@@ -96,13 +97,13 @@ public final class SynodCluster implements AutoCloseable {
             return this;
         }
 
-        /** Sets the number of learners. Learner 0 is allowed to request trims. */
+        /** Sets the number of learners. Learner 0 may ask the acceptors to trim (drop) old parts of the log. */
         public Builder learners(int count) {
             learners = count;
             return this;
         }
 
-        /** Sets the number of client-services. */
+        /** Sets the number of client-services, which are the nodes that take values over HTTP. */
         public Builder clients(int count) {
             clients = count;
             return this;
@@ -156,7 +157,7 @@ public final class SynodCluster implements AutoCloseable {
     private final String token;
     private final Network network = Network.newNetwork();
     private final Map<String, GenericContainer<?>> containers = new LinkedHashMap<>();
-    /** Where nodes were asked last; forgotten when one does not answer. */
+    /** The cached HTTP address of each node. A node's address is removed when the node does not answer. */
     private final Map<String, URI> addresses = new ConcurrentHashMap<>();
     private final HttpClient http = HttpClient.newBuilder().connectTimeout(HTTP_MAX).build();
 
@@ -168,7 +169,7 @@ public final class SynodCluster implements AutoCloseable {
         }
     }
 
-    /** Begins the description of a cluster, which has its defaults until the builder changes them. */
+    /** Returns a builder for a cluster, with the default settings. */
     public static Builder builder() {
         return new Builder();
     }
@@ -357,7 +358,8 @@ public final class SynodCluster implements AutoCloseable {
     }
 
     /**
-     * Disconnects a node from the network. The node reaches no other node, and neither they nor this test can reach it.
+     * Disconnects a node from the network. The node cannot reach other nodes, and neither the other nodes nor the test
+     * can reach the node.
      */
     public void cut(String node) {
         docker().disconnectFromNetworkCmd().withNetworkId(network.getId())
@@ -381,7 +383,7 @@ public final class SynodCluster implements AutoCloseable {
 
     // --- the rest -------------------------------------------------------------------------------------------------
 
-    /** Asks whether something holds; an exception of HTTP counts as no. */
+    /** A condition to wait for. If an HTTP call throws during the check, the condition counts as false. */
     @FunctionalInterface
     private interface Condition {
         boolean holds();
@@ -413,7 +415,7 @@ public final class SynodCluster implements AutoCloseable {
         return containers.values().iterator().next().getDockerClient();
     }
 
-    /** Returns what a node's process printed. */
+    /** Returns the console output of a node's process. */
     public String log(String node) {
         return container(node).getLogs();
     }

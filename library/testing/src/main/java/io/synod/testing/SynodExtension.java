@@ -35,7 +35,10 @@ final class SynodExtension implements ParameterResolver, AfterEachCallback {
         return parameter.getParameter().getType() == Synod.class ? cluster.synod() : cluster;
     }
 
-    /** The nearest annotation counts: that of the method, of its class, or of a class around it. */
+    /**
+     * Returns the number of members from the nearest {@link SynodTest} annotation. The search begins at the test
+     * method, and continues with its class and then the enclosing classes.
+     */
     private static int members(ExtensionContext context) {
         return AnnotationSupport.findAnnotation(context.getElement(), SynodTest.class).map(SynodTest::members)
                 .orElseGet(() -> members(context.getParent().orElseThrow()));

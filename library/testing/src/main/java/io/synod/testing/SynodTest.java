@@ -11,8 +11,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Gives each JUnit test a fresh {@link TestCluster}. A test gets the cluster by declaring a parameter of type
- * {@code TestCluster}, and gets the cluster's first client by declaring a parameter of type {@link Synod}. The methods
- * that run before and after each test can declare the same parameters.
+ * {@code TestCluster}, and gets the client from {@link TestCluster#synod} by declaring a parameter of type
+ * {@link Synod}. The methods that run before and after each test can declare the same parameters.
  *
  * <pre>{@code
  * @SynodTest(members = 3)
@@ -29,6 +29,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SynodExtension.class)
 public @interface SynodTest {
 
-    /** How many members the cluster has, 1 to 9. An annotation on a method overrides the one on its class. */
+    /** How many members the cluster has, 1 to 9. An annotation on a method overrides the annotation on its class. */
     int members() default 1;
 }

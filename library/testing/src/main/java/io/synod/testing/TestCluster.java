@@ -75,7 +75,7 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Returns the cluster's first client, which is like those that {@link #connect} returns. */
+    /** Returns the client that was created with the cluster. It behaves like any client from {@link #connect}. */
     public Synod synod() {
         return synod;
     }
@@ -89,8 +89,8 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Returns a new client as {@link #connect} does, but places it beside a member. In a partition, the client is
-     * always on the same side as that member.
+     * Returns a new client as {@link #connect} does, but ties the client to a member. In a network partition, the
+     * client is always on the same side as that member.
      */
     public Synod connectBeside(int member) {
         return closedWithCluster(replicas.connectBeside(member));
@@ -120,14 +120,14 @@ public final class TestCluster implements AutoCloseable {
         replicas.setPaused(member, true);
     }
 
-    /** Resumes a paused member. The member then receives what was sent to it during the pause. */
+    /** Resumes a paused member. The member then receives the messages that were sent to it during the pause. */
     public void resume(int member) {
         replicas.setPaused(member, false);
     }
 
     /**
-     * Cuts the given members, and the clients beside them, off from all other members and clients. This partition
-     * replaces any earlier one.
+     * Partitions the network. The given members, and their clients from {@link #connectBeside}, are cut off from all
+     * other members and clients. This partition replaces any earlier partition.
      */
     public void partition(int... members) {
         replicas.partition(IntStream.of(members).boxed().collect(Collectors.toSet()));
@@ -156,7 +156,7 @@ public final class TestCluster implements AutoCloseable {
         return leader;
     }
 
-    /** Closes all clients, ends all members, and deletes their stores. */
+    /** Closes all clients, stops all members, and deletes their stores. */
     @Override
     public synchronized void close() {
         clients.forEach(Synod::close);

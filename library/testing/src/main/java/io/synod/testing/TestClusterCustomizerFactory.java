@@ -12,7 +12,10 @@ import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.TestContextAnnotationUtils;
 
-/** Adds the beans of {@link AutoConfigureSynod} before the starter looks for a {@link Synod}, so that it makes none. */
+/**
+ * Adds the beans of {@link AutoConfigureSynod} to a test's application context. The beans are added before
+ * auto-configuration runs, so that the starter does not create a {@link Synod} of its own.
+ */
 final class TestClusterCustomizerFactory implements ContextCustomizerFactory {
 
     private record Customizer(int members) implements ContextCustomizer {
