@@ -1,7 +1,6 @@
 package io.synod;
 
 import io.synod.submission.ConsumerPace;
-import io.synod.submission.ConsumerPace;
 
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +62,7 @@ public final class LogConsumer<T> implements AutoCloseable {
      * Passes each value to the handler, until this consumer is closed or the thread is interrupted. The position is
      * stored once a second and when the consumer is closed, so after a crash the handler gets the values of the last
      * second again. If the handler throws, this method throws that exception, and the next run begins with the value
-     * that failed.
+     * that failed. After a {@link SynodException} the position is not stored, so the next run begins as after a crash.
      *
      * @throws ConflictException if another reader or an operator has moved the consumer
      * @throws LogGoneException if retention has dropped the values at the consumer's position

@@ -57,7 +57,7 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
 
     /** Returns the next entry as {@link #poll} does, together with the value's time, streams and headers. */
     public @Nullable StreamEntry<T> pollEntry(Duration wait) throws InterruptedException {
-        long deadline = System.nanoTime() + wait.toNanos();
+        long deadline = System.nanoTime() + Math.clamp(TimeUnit.NANOSECONDS.convert(wait), 0, Long.MAX_VALUE / 2);
         while (read.isEmpty() && !closed) {
             long left = deadline - System.nanoTime();
             if (left <= 0 && !wait.isZero()) {

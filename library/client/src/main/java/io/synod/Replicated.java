@@ -189,7 +189,11 @@ public final class Replicated<T> implements AutoCloseable {
         return object.whyFailed();
     }
 
-    List<String> warnings() {
+    boolean isClosed() {
+return object.isClosed();
+}
+
+List<String> warnings() {
         return object.warnings();
     }
 

@@ -177,7 +177,9 @@ public final class Synod implements AutoCloseable {
         Replicated<T> replicated = new Replicated<>(copy,
                 new ReplicatedObject<>(name, copy, node.appender(), node.log(), learners), node.appender()::callBack);
         synchronized (this) {
-            open.add(replicated);
+            // A closed copy would otherwise keep its whole state in memory for as long as this connection lives.
+open.removeIf(Replicated::isClosed);
+open.add(replicated);
         }
         return replicated;
     }

@@ -112,7 +112,7 @@ public final class Locks implements AutoCloseable {
         if (leaseMillis < 1) {
             throw new IllegalArgumentException("a lease must last at least a millisecond, not " + lease);
         }
-        long deadlineNanos = System.nanoTime() + Math.clamp(wait.toNanos(), 0, Long.MAX_VALUE / 2);
+        long deadlineNanos = System.nanoTime() + Math.clamp(TimeUnit.NANOSECONDS.convert(wait), 0, Long.MAX_VALUE / 2);
         while (true) {
             long number = numbers.incrementAndGet();
             try {

@@ -106,7 +106,7 @@ public final class SynodLock implements DistributedLock {
 
     private boolean acquire(Duration wait, Duration timeToLive, boolean renewed) throws InterruptedException {
         long begun = System.nanoTime();
-        if (!here.tryLock(wait.toNanos(), TimeUnit.NANOSECONDS)) {
+        if (!here.tryLock(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS)) {
             return false;
         }
         boolean acquired = false;

@@ -362,7 +362,12 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         return parts.progress().applied();
     }
 
-    /** Returns why this copy answers nothing, in one line; null while it answers, and once it is closed. */
+    /** Returns whether {@link #close} has been called. */
+public boolean isClosed() {
+return closed.get();
+}
+
+/** Returns why this copy answers nothing, in one line; null while it answers, and once it is closed. */
     public @Nullable String whyFailed() {
         return parts.status().isClosed() ? null : parts.status().whyUnavailable();
     }
