@@ -10,8 +10,8 @@ import picocli.CommandLine.Spec;
 
 /** {@code synod completion}: what makes shells complete commands and options. */
 @Command(name = "completion", description = {
-        "Prints a script by which bash and zsh complete commands and options.",
-        "For this shell: source <(synod completion)"
+        "Prints a bash and zsh script that completes commands and options.",
+        "To enable it in the current shell: source <(synod completion)"
 })
 public final class CompletionCommand implements Callable<Integer> {
 

@@ -13,10 +13,12 @@ import picocli.CommandLine.Command;
         name = "run",
         customSynopsis = "synod run ROLE-ID [--PROPERTY=VALUE]...",
         description = {
-                "Runs one service in the foreground, such as acceptor-0, until it is ended. Service managers start services by it.",
-                "It reads cluster.yml, ROLE.yml and ROLE-ID.yml in the directory SYNOD_CONF, as far as they are there, the later before "
-                        + "the earlier. Without SYNOD_CONF that is the directory conf of an unpacked archive. Properties on the "
-                        + "command line and in the environment win."
+                "Runs one service, such as acceptor-0, in the foreground until it is stopped. Service managers use "
+                        + "this command.",
+                "The service reads cluster.yml, ROLE.yml and ROLE-ID.yml, where they exist, from the directory that "
+                        + "SYNOD_CONF names. A later file overrides an earlier one. Without SYNOD_CONF, it reads them "
+                        + "from the directory conf of an unpacked archive. Properties on the command line and in the "
+                        + "environment override the files."
         },
         exitCodeList = {
                 "2:wrong command line",

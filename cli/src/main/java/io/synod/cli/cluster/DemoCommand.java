@@ -16,14 +16,15 @@ import picocli.CommandLine.Spec;
 /** {@code synod demo}: the tour in one command, on a cluster of its own that is gone afterwards. */
 @Command(name = "demo", description = {
         "Shows on a temporary cluster that the log survives the loss of its leader.",
-        "3 acceptors, 2 proposers and 2 learners run at free ports. The leader is killed while lines are submitted, both learners "
-                + "deliver the same, and load follows.",
-        "Exit status 0 only if all went as it should; otherwise the logs are kept."
+        "It starts 3 acceptors, 2 proposers and 2 learners on free ports, and kills the leader while lines are "
+                + "submitted. It checks that both learners deliver the same lines, and then puts the cluster under "
+                + "load.",
+        "The exit status is 0 only if every step succeeded; otherwise the processes' logs are kept."
 })
 public final class DemoCommand implements Callable<Integer> {
 
     @Option(names = "--load-seconds", paramLabel = "N", defaultValue = "5",
-            description = "how long the load runs; 0 for none (default: 5)")
+            description = "how many seconds the load runs; 0 for no load (default: 5)")
     private int loadSeconds;
 
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "120",

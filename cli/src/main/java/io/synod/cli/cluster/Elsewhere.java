@@ -19,11 +19,12 @@ final class Elsewhere {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(4);
 
     @Option(names = "--cluster", paramLabel = "FILE",
-            description = "a file that names one or more members of a cluster started elsewhere, whose services run")
+            description = "a file that names one or more members of a cluster started elsewhere; the cluster's "
+                    + "services must be running")
     private @Nullable Path file;
 
     @Option(names = "--token-file", paramLabel = "FILE",
-            description = "the token to show over HTTP, with --cluster (environment: SYNOD_TOKEN_FILE)")
+            description = "with --cluster: the file with the token for HTTP requests (environment: SYNOD_TOKEN_FILE)")
     private @Nullable Path tokenFile;
 
     /**

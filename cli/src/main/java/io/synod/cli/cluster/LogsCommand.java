@@ -34,7 +34,7 @@ public final class LogsCommand implements Callable<Integer> {
             description = "how many lines (default: 100)")
     private int lines;
 
-    @Option(names = {"-f", "--follow"}, description = "continue with what is added, until interrupted")
+    @Option(names = {"-f", "--follow"}, description = "keep printing new lines, until interrupted")
     private boolean follow;
 
     @Spec

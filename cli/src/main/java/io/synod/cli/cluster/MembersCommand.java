@@ -35,13 +35,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** {@code synod members}: who belongs to a cluster, and changes of it while it runs. */
 @Command(name = "members", description = {
-        "Says who belongs to the cluster, or changes that while it runs.",
-        "\"add ROLE ID\" starts a process here and adds it; with HOST:PORT it adds one that you started. An acceptor that is added "
-                + "has an empty directory.",
-        "\"remove ROLE ID\" ends it when it may go; one that runs elsewhere may be switched off when the command returns.",
-        "\"move ROLE ID HOST:PORT\" says where a member is now.",
-        "\"replace ROLE ID\" starts a process here and puts it in the place of that member, dead or alive; with HOST:PORT it takes "
-                + "one that you started, and HOST is enough after synod init --add."
+        "Lists the members of the cluster, or changes them while the cluster runs.",
+        "\"add ROLE ID\" starts a local process and adds it as a member. With HOST:PORT it adds a process that you "
+                + "started. A new acceptor must have an empty data directory.",
+        "\"remove ROLE ID\" removes a member, and stops its process once that is safe. If the member runs elsewhere, "
+                + "you may switch it off when the command returns.",
+        "\"move ROLE ID HOST:PORT\" tells the cluster a member's new address.",
+        "\"replace ROLE ID\" starts a local process that replaces the member, whether the member is dead or alive. "
+                + "With HOST:PORT it uses a process that you started. After synod init --add, HOST alone is enough."
 })
 public final class MembersCommand implements Callable<Integer> {
 
@@ -66,14 +67,17 @@ public final class MembersCommand implements Callable<Integer> {
     @Parameters(index = "2", arity = "0..1", paramLabel = "ID", description = "the id of the member")
     private @Nullable Integer id;
 
-    @Parameters(index = "3", arity = "0..1", paramLabel = "HOST:PORT", description = "where its datagrams go")
+    @Parameters(index = "3", arity = "0..1", paramLabel = "HOST:PORT", description = "the member's UDP address")
     private @Nullable String address;
 
     @Option(names = "--phase1", paramLabel = "N",
-            description = "acceptors in a phase-1 quorum from then on (default: a majority if it was one)")
+            description = "acceptors in a phase-1 quorum after the change (default: a majority if both quorums were "
+                    + "majorities, otherwise unchanged)")
     private @Nullable Integer phase1;
 
-    @Option(names = "--phase2", paramLabel = "N", description = "the same of a phase-2 quorum")
+    @Option(names = "--phase2", paramLabel = "N",
+            description = "acceptors in a phase-2 quorum after the change (default: a majority if both quorums were "
+                    + "majorities, otherwise unchanged)")
     private @Nullable Integer phase2;
 
     @Option(names = "--deadline", paramLabel = "TIME", converter = Durations.class,
@@ -81,7 +85,7 @@ public final class MembersCommand implements Callable<Integer> {
     private Duration deadline = Duration.ofSeconds(60);
 
     @Option(names = "--format", paramLabel = "text|json", defaultValue = "text",
-            description = "json: an object in a line (default: text)")
+            description = "the output format; json prints one object per line (default: text)")
     private OutputFormat format = OutputFormat.TEXT;
 
     @Spec

@@ -23,7 +23,8 @@ final class PlanOptions {
     private @Nullable Integer learners;
 
     @Option(names = "--replicas", paramLabel = "N",
-            description = "replicas instead, each an acceptor, a proposer and a learner in one process; a single one needs no client-service")
+            description = "how many replicas to run instead of separate roles. A replica is an acceptor, a proposer "
+                    + "and a learner in one process. A single replica needs no client-service")
     private @Nullable Integer replicas;
 
     @Option(names = "--phase1", paramLabel = "N", description = "acceptors in a phase-1 quorum (default: a majority)")
@@ -38,11 +39,12 @@ final class PlanOptions {
     private @Nullable Integer trimmer;
 
     @Option(names = "--port-offset", paramLabel = "N",
-            description = "added to every port (default: 0)")
+            description = "a number to add to every port (default: 0)")
     private @Nullable Integer portOffset;
 
     @Option(names = "--memory",
-            description = "acceptors and learners store nothing on disk: faster, but lost when a majority ends")
+            description = "acceptors and learners store nothing on disk; this is faster, but the log is lost when a "
+                    + "majority stops")
     private boolean memory;
 
     @Option(names = "--plain",

@@ -27,10 +27,12 @@ import picocli.CommandLine.Spec;
 
 /** {@code synod recover}: begins a new log from what learners have, when a quorum of acceptors is lost for good. */
 @Command(name = "recover", description = {
-        "Begins a new log from what the learners have, when too many acceptors are lost.",
-        "Without --yes it only says what would be kept. It refuses while a learner that is down, or an acceptor, may hold more. "
-                + "Nothing is deleted: what the new log leaves out stays under another name.",
-        "With --cluster the services that answer start again in the new log, and a member that is lost and silent is left out of it."
+        "Begins a new log from the learners' data, when too many acceptors are lost.",
+        "Without --yes the command only reports what would be kept. It refuses if an acceptor, or a learner that is "
+                + "down, may hold more of the log. Nothing is deleted: data that the new log leaves out is kept under "
+                + "another name.",
+        "With --cluster, the services that answer restart in the new log. A member that is lost and does not answer is "
+                + "left out of the new log."
 })
 public final class RecoverCommand implements Callable<Integer> {
 
@@ -51,13 +53,14 @@ public final class RecoverCommand implements Callable<Integer> {
     private List<Integer> lost = new ArrayList<>();
 
     @Option(names = "--lost-learners", paramLabel = "ID", split = ",",
-            description = "learners (or replicas) whose data is given up; they start empty")
+            description = "learners (or replicas) whose data you give up; they start empty")
     private List<Integer> lostLearners = new ArrayList<>();
 
-    @Option(names = "--give-up", description = "give up what acceptors accepted or trimmed beyond what learners hold")
+    @Option(names = "--give-up",
+            description = "give up the instances that acceptors have accepted or trimmed but that no learner holds")
     private boolean giveUp;
 
-    @Option(names = "--yes", description = "do it")
+    @Option(names = "--yes", description = "perform the recovery")
     private boolean yes;
 
     @Spec

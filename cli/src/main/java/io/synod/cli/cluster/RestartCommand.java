@@ -17,8 +17,9 @@ import picocli.CommandLine.Spec;
 
 /** {@code synod restart}: a rolling restart of a local cluster, or of a part. */
 @Command(name = "restart", description = {
-        "Restarts the processes of the local cluster, or those of a role, or one, and starts those that are down.",
-        "Each is restarted when the one before is ready and votes, so that the cluster goes on taking values."
+        "Restarts the local cluster, all processes of one role, or one process. Also starts those that are down.",
+        "Each process is restarted only when the previous one is ready and, if it is an acceptor, votes. So the "
+                + "cluster keeps taking values."
 })
 public final class RestartCommand implements Callable<Integer> {
 
@@ -29,7 +30,7 @@ public final class RestartCommand implements Callable<Integer> {
     private final ServiceSelection selection = new ServiceSelection();
 
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "60",
-            description = "how long to wait until one is ready (default: 60)")
+            description = "how long to wait until each process is ready (default: 60)")
     private long timeoutSeconds;
 
     @Spec

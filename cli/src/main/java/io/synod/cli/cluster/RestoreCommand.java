@@ -32,20 +32,20 @@ import picocli.CommandLine.Spec;
 /** {@code synod restore}: starts a new cluster whose log continues from a backup. */
 @Command(name = "restore", description = {
         "Starts a new cluster whose log continues from a backup.",
-        "Instances, values, idempotency keys, checkpoints and the positions of applications stay.",
-        "The cluster has the members and quorums that it had at the backup.",
-        "With --cluster the services that run there take the backup and start again in a new log. What they held stays under "
-                + "another name."
+        "Instances, values, idempotency keys, checkpoints and the positions of applications are preserved.",
+        "The new cluster has the members and quorums that the original had at the time of the backup.",
+        "With --cluster, that cluster's running services load the backup and restart in a new log. Their previous data "
+                + "is kept under another name."
 })
 public final class RestoreCommand implements Callable<Integer> {
 
     private static final int START_SECONDS_MAX = 60;
 
-    @Parameters(index = "0", paramLabel = "DIR", description = "what synod backup made")
+    @Parameters(index = "0", paramLabel = "DIR", description = "the directory that synod backup wrote")
     private Path backup = Path.of("backup");
 
     @Option(names = "--at", paramLabel = "INSTANCE",
-            description = "leave out what was decided after it (default: nothing)")
+            description = "leave out everything decided after this instance (default: restore everything)")
     private @Nullable Long at;
 
     @Mixin
@@ -54,14 +54,15 @@ public final class RestoreCommand implements Callable<Integer> {
     @Mixin
     private final Elsewhere elsewhere = new Elsewhere();
 
-    @Option(names = "--yes", description = "with --cluster: go ahead though the cluster holds values")
+    @Option(names = "--yes", description = "with --cluster: restore even if the cluster already holds values")
     private boolean yes;
 
     @Option(names = "--acceptors", paramLabel = "N",
-            description = "so many acceptors as processes of their own (default: the members at the backup)")
+            description = "start N acceptors, each as a separate process (default: the members at the time of the "
+                    + "backup)")
     private @Nullable Integer acceptors;
 
-    @Option(names = "--port-offset", paramLabel = "N", description = "added to every port (default: 0)")
+    @Option(names = "--port-offset", paramLabel = "N", description = "a number to add to every port (default: 0)")
     private int portOffset;
 
     @Spec

@@ -11,7 +11,8 @@ final class ServiceSelection {
             description = "${COMPLETION-CANDIDATES}; all roles if left out")
     private @Nullable NodeType type;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "all of the role if left out")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ID",
+            description = "the process' id; all processes of the role if left out")
     private @Nullable Integer id;
 
     boolean has(ServiceName service) {

@@ -21,12 +21,15 @@ import picocli.CommandLine.Spec;
 
 /** {@code synod start}: starts what is missing of a role. */
 @Command(name = "start", description = {
-        "Starts those of the first N processes of a role that do not run: \"start acceptor 3\" starts, or brings back, "
-                + "acceptors 0 to 2. Roles may be started in any order.",
-        "The first start in an empty data directory fixes how many acceptors, proposers and learners there are, by the options; N "
-                + "itself is the number of its role. While the cluster runs, a larger N adds members. Clients may be any number.",
-        "What is brought back continues where it was. An acceptor of a cluster started with --memory stays out until ./synod rejoin.",
-        "Exit status 1 also if an acceptor that was started does not vote; it goes on running, and the message says why."
+        "Starts the first N processes of a role, unless they already run: \"start acceptor 3\" starts acceptors 0 to "
+                + "2. Roles may be started in any order.",
+        "The first start in an empty data directory fixes the numbers of acceptors, proposers and learners: N gives "
+                + "the number for ROLE, and the options give the others. While the cluster runs, a larger N adds "
+                + "members. The number of clients is not fixed.",
+        "A process that ran before continues where it stopped. In a cluster started with --memory, a restarted "
+                + "acceptor does not vote until you run ./synod rejoin.",
+        "The exit status is also 1 if a started acceptor does not vote. That acceptor keeps running, and the message "
+                + "says why it does not vote."
 })
 public final class StartCommand implements Callable<Integer> {
 
@@ -40,11 +43,11 @@ public final class StartCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
     private NodeType type;
 
-    @Parameters(index = "1", paramLabel = "N", description = "how many there shall be")
+    @Parameters(index = "1", paramLabel = "N", description = "how many processes of the role should run")
     private int count;
 
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "60",
-            description = "how long to wait until all are ready (default: 60)")
+            description = "how long to wait until all processes are ready (default: 60)")
     private long timeoutSeconds;
 
     @Spec

@@ -25,11 +25,13 @@ import picocli.CommandLine.Spec;
 
 /** {@code synod status}: how a cluster is, and what each process of it does. */
 @Command(name = "status", description = {
-        "Says how the cluster is, what to do, and what each process does.",
-        "Of each it shows the proposer that leads, the instance up to which it knows all to be decided (a learner: has delivered), "
-                + "and how many instances an acceptor stores.",
-        "Exit status 0 if all run and do what they are there for under a leader, also while a learner is behind; 5 if none runs; "
-                + "1 otherwise. With --ready it is 0 if values are taken, and 1 if not."
+        "Shows the cluster's health, what to do about any problem, and the state of each process.",
+        "For each process it shows which proposer leads, and the instance up to which the process knows the log to be "
+                + "decided. For a learner, that is the last delivered instance. For an acceptor it also shows the "
+                + "number of stored instances.",
+        "The exit status is 0 if there is a leader and all processes run and do their work, even if a learner is "
+                + "behind. It is 5 if no process runs, and 1 otherwise. With --ready it is 0 if the cluster takes "
+                + "values, and 1 if not."
 })
 public final class StatusCommand implements Callable<Integer> {
 
@@ -48,18 +50,18 @@ public final class StatusCommand implements Callable<Integer> {
     private @Nullable Path file;
 
     @Option(names = "--token-file", paramLabel = "FILE",
-            description = "the token to show over HTTP (environment: SYNOD_TOKEN_FILE)")
+            description = "the file with the token for HTTP requests (environment: SYNOD_TOKEN_FILE)")
     private @Nullable Path tokenFile;
 
     @Option(names = "--format", paramLabel = "text|json", defaultValue = "text",
-            description = "json: an object in a line (default: text)")
+            description = "the output format; json prints one object per line (default: text)")
     private OutputFormat format = OutputFormat.TEXT;
 
     @Option(names = {"-w", "--watch"}, paramLabel = "TIME", arity = "0..1", fallbackValue = "2s",
-            converter = Durations.class, description = "look again after so long (2s if left out), until interrupted")
+            converter = Durations.class, description = "refresh at this interval (2s if left out), until interrupted")
     private @Nullable Duration watch;
 
-    @Option(names = "--ready", description = "only tell whether values are taken")
+    @Option(names = "--ready", description = "only report whether the cluster takes values")
     private boolean ready;
 
     @Spec

@@ -11,8 +11,8 @@ import picocli.CommandLine.Spec;
 
 /** {@code synod stop}: ends the processes of a local cluster. */
 @Command(name = "stop", description = {
-        "Ends the processes of the local cluster, or those of a role, or one.",
-        "A process is asked to end (SIGTERM), and killed when it has not ended after 15 s."
+        "Stops the local cluster, all processes of one role, or one process.",
+        "Each process gets SIGTERM, and is killed if it still runs after 15 seconds."
 })
 public final class StopCommand implements Callable<Integer> {
 

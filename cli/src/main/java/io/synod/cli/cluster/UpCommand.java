@@ -16,11 +16,14 @@ import picocli.CommandLine.Spec;
 /** {@code synod up}: starts a cluster of local processes and waits until it takes values. */
 @Command(name = "up", description = {
         "Starts a cluster of local processes, waits until it takes values, and says what runs where.",
-        "Datagrams are sealed with a key that is made for the cluster, readable only by you, under the data directory.",
-        "Acceptors keep what they promise and accept under the data directory, synced before they answer. A cluster that was "
-                + "stopped or killed there continues where it was; options that are left out are as they were.",
-        "Learners keep what they deliver there too, and continue where they were. With --memory both remember only in memory.",
-        "Where some of the cluster runs, it starts what is missing."
+        "Datagrams are encrypted and authenticated with a key that is generated for the cluster. The key is in the "
+                + "data directory, and only you can read it.",
+        "Acceptors sync what they promise and accept to the data directory before they answer. A cluster that was "
+                + "stopped or killed continues from that directory, and options that you leave out keep their previous "
+                + "values.",
+        "Learners store what they deliver in the data directory too, and continue where they stopped. With --memory, "
+                + "acceptors and learners keep their state only in memory.",
+        "If part of the cluster already runs, the command starts the missing processes."
 })
 public final class UpCommand implements Callable<Integer> {
 
@@ -31,7 +34,7 @@ public final class UpCommand implements Callable<Integer> {
     private final PlanOptions options = new PlanOptions();
 
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "60",
-            description = "how long to wait until all is ready (default: 60)")
+            description = "how long to wait until all processes are ready (default: 60)")
     private long timeoutSeconds;
 
     @Spec

@@ -21,9 +21,10 @@ import picocli.CommandLine.Spec;
 
 /** {@code synod upgrade}: raises the protocol level once every service can speak it. */
 @Command(name = "upgrade", description = {
-        "The last step of an upgrade: has the cluster speak the newest protocol level that all its services know.",
-        "Until then one can go back to the version before. Services of that version, and its clients, are refused afterwards.",
-        "So it names such clients, and changes nothing, while any is running."
+        "Finishes an upgrade: switches the cluster to the newest protocol level that all its services support.",
+        "Until you run this command, you can go back to the previous version. Afterwards, services and clients of that "
+                + "version are refused.",
+        "While clients of the previous version are running, the command names them and changes nothing."
 })
 public final class UpgradeCommand implements Callable<Integer> {
 
@@ -33,10 +34,10 @@ public final class UpgradeCommand implements Callable<Integer> {
     private final ClusterOption cluster = new ClusterOption();
 
     @Option(names = "--deadline", paramLabel = "TIME", converter = Durations.class,
-            description = "how long to wait until it is done (default: 60s)")
+            description = "how long to wait until the upgrade is complete (default: 60s)")
     private Duration deadline = Duration.ofSeconds(60);
 
-    @Option(names = "--cut-off-clients", description = "go ahead though clients of the version before are running")
+    @Option(names = "--cut-off-clients", description = "upgrade even if clients of the previous version are running")
     private boolean cutOffClients;
 
     @Spec

@@ -25,9 +25,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "keygen",
         description = {
-                "Makes or rotates the key that datagrams are sealed with.",
-                "Give the file to every node, as paxos.security.key-file, and clients one made by --client. To rotate, take three "
-                        + "steps, and give out the files after each: --add, --promote, --retire. A step out of turn is refused."
+                "Makes or rotates the key that seals (encrypts and authenticates) datagrams.",
+                "Give the key file to every node, as paxos.security.key-file. Give clients a file made with --client. "
+                        + "To rotate the key, run --add, --promote and --retire in that order, and distribute the "
+                        + "files after each step. A step out of order is refused."
         })
 public final class KeygenCommand implements Callable<Integer> {
 
@@ -36,21 +37,23 @@ public final class KeygenCommand implements Callable<Integer> {
 
         @Option(
                 names = "--add",
-                description = "Step 1: add a key to FILE, to be accepted.")
+                description = "Rotation step 1: add a new key to FILE. Nodes accept that key, but do not seal with it "
+                        + "yet.")
         boolean add;
 
         @Option(names = "--promote",
-                description = "Step 2: seal with the added key, and still accept the other.")
+                description = "Rotation step 2: seal with the new key, and still accept the old key.")
         boolean promote;
 
         @Option(names = "--retire",
-                description = "Step 3: drop the older key.")
+                description = "Rotation step 3: drop the old key.")
         boolean retire;
 
         @Option(
                 names = "--client",
                 paramLabel = "FROM",
-                description = "Derive client keys from the cluster keys in the file FROM. Replaces a FILE of client keys.")
+                description = "Derive client keys from the cluster keys in the file FROM. If FILE already holds client "
+                        + "keys, they are replaced.")
         @Nullable
         Path from;
 
@@ -67,15 +70,16 @@ public final class KeygenCommand implements Callable<Integer> {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "The file, readable only by you. A key in it is never overwritten. Default: standard output.")
+            description = "The key file to write, readable only by you. A cluster key in it is never overwritten. "
+                    + "Default: standard output.")
     private @Nullable Path file;
 
     @Option(
             names = "--id",
             paramLabel = "N",
             description = "The key's number in datagrams, " + SealKey.ID_MIN + " to " + SealKey.ID_MAX
-                    + " (default: 1). With --add one of the " + RotationStep.LATER_IDS
-                    + " after the other key's, where "
+                    + " (default: 1). With --add it must be one of the " + RotationStep.LATER_IDS
+                    + " numbers after the existing key's, where "
                     + SealKey.ID_MIN + " follows " + SealKey.ID_MAX + " (default: the next).")
     private @Nullable Integer id;
 

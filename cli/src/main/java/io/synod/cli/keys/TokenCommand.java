@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
         name = "token",
         description = {
                 "Makes a token for HTTP.",
-                "Writes it to a file that only you can read, and prints its entry (name, role and hash) for "
-                        + "paxos.security.tokens or a line of paxos.security.tokens-file."
+                "Writes the token to a file that only you can read. Prints the token's entry (name, role and hash), to "
+                        + "be added to paxos.security.tokens or as a line of paxos.security.tokens-file."
         })
 public final class TokenCommand implements Callable<Integer> {
 
@@ -36,11 +36,12 @@ public final class TokenCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "NAME",
-            description = "Whose it is, for the audit log: letters, digits, dots, dashes, underscores.")
+            description = "The token's owner, for the audit log. May have letters, digits, dots, dashes and "
+                    + "underscores.")
     private String name = "";
 
     @Parameters(index = "1", paramLabel = "ROLE",
-            description = "reader (reads), submitter (also submits) or operator (also all else).")
+            description = "reader (may read), submitter (may also submit) or operator (may do everything).")
     private HttpRole role = HttpRole.READER;
 
     @Option(names = "--out", paramLabel = "FILE",

@@ -23,7 +23,8 @@ import picocli.CommandLine.Spec;
         name = "bench",
         description = {
                 "Puts the cluster under load and measures it.",
-                "Progress goes to standard error, the result to standard output; Ctrl-C ends it with the result so far."
+                "Progress goes to standard error, and the result to standard output. Ctrl-C ends the run and prints "
+                        + "the result so far."
         })
 public final class BenchCommand implements Callable<Integer> {
 
@@ -50,8 +51,8 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "2s",
             converter = Durations.class,
-            description = "How long to run before measuring, while the JVM compiles; with one value under way that takes 15s. "
-                    + "Default: ${DEFAULT-VALUE}.")
+            description = "How long to run before measuring, so that the JVM can compile its code. With one value in "
+                    + "flight, compiling takes 15s. Default: ${DEFAULT-VALUE}.")
     private Duration warmup = Duration.ofSeconds(2);
 
     @Option(
@@ -64,8 +65,8 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--csv",
             paramLabel = "FILE",
-            description = "Writes every ten seconds values, latencies, and memory and file sizes of the processes of a local "
-                    + "cluster.")
+            description = "Write statistics to this file every ten seconds: values, latencies, and the memory and file "
+                    + "sizes of a local cluster's processes.")
     private @Nullable Path csv;
 
     @Override

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
         name = "client",
-        description = "Puts the cluster under load, with statistics each second and a table at the end.")
+        description = "Puts the cluster under load, and prints statistics each second and a table at the end.")
 public final class KclientCommand implements Callable<Integer> {
 
     @Spec
@@ -42,8 +42,8 @@ public final class KclientCommand implements Callable<Integer> {
     @Option(
             names = {"-s", "--subscribe"},
             paramLabel = "LEARNER",
-            description = "Learn of deliveries over the WebSocket of this learner (or replica), an id or the host:port of its "
-                    + "HTTP. VALUE_SIZE is then 20 or more. Default: from a learner inside this process.")
+            description = "Receive deliveries over the WebSocket of this learner (or replica), given as an id or an "
+                    + "HTTP host:port. VALUE_SIZE must then be 20 or more. Default: use a learner inside this process.")
     private @Nullable String subscribe;
 
     @Option(

@@ -36,8 +36,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "learner",
         description = {
-                "Receives every delivered value, with statistics each second and a table at the end.",
-                "If the learner restarts, it continues where the connection ended."
+                "Receives every delivered value from a learner, and prints statistics each second and a table at the "
+                        + "end.",
+                "If the learner restarts, the command continues where the connection ended."
         })
 public final class LearnerCommand implements Callable<Integer> {
 
@@ -51,21 +52,22 @@ public final class LearnerCommand implements Callable<Integer> {
     @Option(
             names = {"-l", "--trim-every"},
             paramLabel = "TRIM",
-            description = "Ask for a trim every so many instances. Default: never.")
+            description = "Ask for a trim every TRIM instances. Default: never.")
     private long trimEvery;
 
     @Option(
             names = {"-d", "--learner"},
             paramLabel = "LEARNER",
-            description = "The learner (or replica), an id or the host:port of its HTTP. Default: the cluster's trimmer, or "
-                    + "any that serves.")
+            description = "The learner (or replica) to read from, given as an id or an HTTP host:port. Default: the "
+                    + "cluster's trimmer, or any available learner.")
     private @Nullable String learner;
 
     @Option(
             names = "--from",
             paramLabel = "N|earliest|latest",
             defaultValue = "latest",
-            description = "Where to begin, as for 'tail'. Default: ${DEFAULT-VALUE}.")
+            description = "Where to begin: an instance, earliest (the oldest retained value) or latest (the present), "
+                    + "as for 'tail'. Default: ${DEFAULT-VALUE}.")
     private String from = "latest";
 
     @Option(

@@ -19,28 +19,28 @@ final class LoadOptions {
             names = {"-o", "--outstanding"},
             paramLabel = "OUTSTANDING",
             defaultValue = "1",
-            description = "Values that each client keeps under way. Default: ${DEFAULT-VALUE}.")
+            description = "How many values each client keeps in flight. Default: ${DEFAULT-VALUE}.")
     int outstanding = 1;
 
     @Option(
             names = {"-v", "--value-size"},
             paramLabel = "VALUE_SIZE",
             defaultValue = "64",
-            description = "Bytes of a value. Default: ${DEFAULT-VALUE}.")
+            description = "The size of each value in bytes. Default: ${DEFAULT-VALUE}.")
     int valueBytes = 64;
 
     @Option(
             names = {"-p", "--proposer"},
             paramLabel = "PROPOSER",
             defaultValue = "0",
-            description = "The proposer to begin with. Default: ${DEFAULT-VALUE}.")
+            description = "The id of the proposer to try first. Default: ${DEFAULT-VALUE}.")
     int proposer;
 
     @Option(
             names = {"-n", "--clients"},
             paramLabel = "N",
             defaultValue = "1",
-            description = "Clients, each with its own session. Default: ${DEFAULT-VALUE}.")
+            description = "How many clients to run, each with its own session. Default: ${DEFAULT-VALUE}.")
     int clients = 1;
 
     /** The learner-service by whose WebSocket values are known to be done; null if by the client's own learner. */

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 final class AppendOptions {
 
     @Option(names = {"-s", "--stream"}, paramLabel = "NAME",
-            description = "A stream that each value belongs to; up to 8 times.")
+            description = "A stream that each value belongs to. May be given up to 8 times.")
     private List<String> streams = new ArrayList<>();
 
     @Option(names = {"-H", "--header"}, paramLabel = "NAME:TEXT",
@@ -23,10 +23,12 @@ final class AppendOptions {
     private List<String> headers = new ArrayList<>();
 
     @Option(names = "--if-unchanged", paramLabel = "STREAM=POSITION",
-            description = "Write only if the stream has no value at or after the position, up to which 'tail --stream' says that it has read. May be repeated; implies --atomic.")
+            description = "Write only if STREAM has no value at or after POSITION. 'tail --stream' prints the position "
+                    + "up to which it has read. May be repeated; implies --atomic.")
     private List<String> conditions = new ArrayList<>();
 
-    @Option(names = "--atomic", description = "Write all lines (at most 1,000) at one place of the log, or none.")
+    @Option(names = "--atomic",
+            description = "Write all lines (at most 1,000) together at one place in the log, or write none of them.")
     private boolean atomic;
 
     boolean isAtomic() {

@@ -33,9 +33,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "backup",
         description = {
-                "Copies what a learner holds, while the cluster runs.",
-                "A backup that is there is brought up to date. It is not replaced by one of another log, or by one that lacks "
-                        + "more of it than the learner's retention has dropped."
+                "Backs up a learner's data while the cluster runs.",
+                "An existing backup in DIR is brought up to date. The command refuses to replace a backup of another "
+                        + "log. It also refuses if the new backup would lack instances of the existing one, unless the "
+                        + "learner's retention has dropped them."
         })
 public final class BackupCommand implements Callable<Integer> {
 
@@ -46,18 +47,20 @@ public final class BackupCommand implements Callable<Integer> {
     @Mixin
     private ClusterOption cluster = new ClusterOption();
 
-    @Parameters(index = "0", paramLabel = "DIR", description = "Where the backup is, or is to be.")
+    @Parameters(index = "0", paramLabel = "DIR", description = "The directory that holds, or will hold, the backup.")
     private Path target = Path.of("backup");
 
     @Option(names = {"-l", "--learner"}, paramLabel = "ID",
-            description = "The learner (or replica) to copy. Default: that of the former backup, or else any that serves.")
+            description = "The learner (or replica) to copy. Default: the learner of the former backup, or else any "
+                    + "available one.")
     private @Nullable Integer learner;
 
     @Option(names = "--keep-former",
-            description = "Where the new backup lacks some of the former one, make it all the same, and keep the former in DIR/kept-*.")
+            description = "Make the new backup even if it lacks data of the former backup, and keep the former backup "
+                    + "in DIR/kept-*.")
     private boolean keepFormer;
 
-    @Option(names = "--verify", description = "Only check that the backup in DIR is whole. Needs no cluster.")
+    @Option(names = "--verify", description = "Only check that the backup in DIR is intact. Needs no cluster.")
     private boolean verify;
 
     @Override

@@ -30,9 +30,12 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "consumers",
         description = {
-                "Lists the consumers: where each reads on, how many values of all streams follow, and how much of the retention those take.",
-                "set NAME POSITION creates or moves one; the position may be earliest or latest. delete NAME removes one.",
-                "A reader that runs under the name is refused at its next move."
+                "Lists the consumers (named read positions): each one's position, how many values of all streams "
+                        + "follow it, and how much of the retention those values use.",
+                "\"set NAME POSITION\" creates or moves a consumer; the position may be earliest or latest. \"delete "
+                        + "NAME\" removes a consumer.",
+                "After either change, a running reader of that consumer is refused when it next tries to move the "
+                        + "consumer."
         })
 public final class ConsumersCommand implements Callable<Integer> {
 
@@ -53,11 +56,12 @@ public final class ConsumersCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "list|set|delete", description = "What to do. Default: list.")
     private Action action = Action.LIST;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The consumer.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The consumer's name.")
     private @Nullable String name;
 
     @Parameters(index = "2", arity = "0..1", paramLabel = "POSITION",
-            description = "Where it reads on: 42:7, earliest, latest, or a time.")
+            description = "Where the consumer continues reading: instance and index such as 42:7, earliest, latest, or "
+                    + "a time.")
     private @Nullable String position;
 
     @Option(names = "--format", paramLabel = "text|json", defaultValue = "text",

@@ -42,9 +42,11 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "objects",
         description = {
-                "Lists the replicated objects of applications, by their newest snapshots.",
-                "snapshot NAME has a running copy store one now. delete NAME --yes drops an object's state for good, and stops its copies.",
-                "skip NAME POSITION has the copies that start from now on pass over a command that stops them or never returns."
+                "Lists the applications' replicated objects, each with its newest snapshot.",
+                "\"snapshot NAME\" makes a running copy of the object store a snapshot now. \"delete NAME --yes\" "
+                        + "permanently deletes the object's state, and stops its copies.",
+                "\"skip NAME POSITION\" makes copies that start from now on skip the command at POSITION. Use it for a "
+                        + "command that stops the copies or never returns."
         })
 public final class ObjectsCommand implements Callable<Integer> {
 
@@ -71,11 +73,11 @@ public final class ObjectsCommand implements Callable<Integer> {
             description = "What to do. Default: list.")
     private Action action = Action.LIST;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The object.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The object's name.")
     private @Nullable String name;
 
     @Parameters(index = "2", arity = "0..1", paramLabel = "POSITION",
-            description = "The command to skip, as the application's log names it: 42:7.")
+            description = "The position of the command to skip, such as 42:7. The application's log output names it.")
     private @Nullable String position;
 
     @Option(names = "--yes", description = "Confirms a deletion.")

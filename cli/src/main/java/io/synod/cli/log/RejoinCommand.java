@@ -27,9 +27,10 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "rejoin",
         description = {
-                "Brings back an acceptor that lost what it knew: restarted without its store, or on an empty directory.",
-                "The leader puts its new store in the place of the lost one, by a change of members.",
-                "Waits until that is complete, and says what for. Refused if it is not out, or its directory must be emptied first."
+                "Lets an acceptor vote again after it was restarted without its store, or on an empty directory.",
+                "The leader replaces the acceptor's lost store with the new store, in a change of members.",
+                "The command waits until that change is complete, and prints what it is waiting for. It refuses if the "
+                        + "acceptor does not need to rejoin, or if the acceptor's directory must be emptied first."
         })
 public final class RejoinCommand implements Callable<Integer> {
 
@@ -51,17 +52,17 @@ public final class RejoinCommand implements Callable<Integer> {
     @Mixin
     private ClusterOption cluster = new ClusterOption();
 
-    @Parameters(index = "0", paramLabel = "acceptor", description = "The role.")
+    @Parameters(index = "0", paramLabel = "acceptor", description = "The role, which is always acceptor.")
     private Role role = Role.acceptor;
 
-    @Parameters(index = "1", paramLabel = "ID", description = "The acceptor (or replica).")
+    @Parameters(index = "1", paramLabel = "ID", description = "The id of the acceptor (or replica).")
     private int id;
 
     @Option(
             names = "--deadline",
             paramLabel = "TIME",
             converter = Durations.class,
-            description = "How long to wait (default: 60s). It continues by itself after that.")
+            description = "How long to wait (default: 60s). After that, the rejoin continues by itself.")
     private Duration deadline = Duration.ofSeconds(60);
 
     private String told = "";

@@ -45,9 +45,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "submit",
         description = {
-                "Submits VALUE, or each line of standard input, and prints where each was decided.",
-                "A line has instance, colon, index, tab, value; '-' for an index that no learner told in time.",
-                "Exit status 0 only if all were delivered."
+                "Submits VALUE, or each line of standard input, and prints each value's position in the log.",
+                "Each output line has INSTANCE:INDEX, a tab and the value. The index is '-' if no learner reported it "
+                        + "in time.",
+                "The exit status is 0 only if all values were delivered."
         })
 public final class SubmitCommand implements Callable<Integer> {
 
@@ -65,15 +66,16 @@ public final class SubmitCommand implements Callable<Integer> {
     private ClusterOption cluster = new ClusterOption();
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "VALUE",
-            description = "The value; without it, standard input.")
+            description = "The value to submit. Default: each line of standard input.")
     private @Nullable String value;
 
     @Option(names = {"-q", "--quiet"}, description = "Print only the summary.")
     private boolean quiet;
 
     @Option(names = "--raw",
-            description = "Submit the bytes between line feeds as they are. Otherwise byte-order marks and "
-                    + "the carriage returns of Windows are dropped, UTF-16 becomes UTF-8, and another encoding is refused.")
+            description = "Submit the bytes between line feeds unchanged. Without this option, byte-order marks and "
+                    + "Windows carriage returns are dropped, UTF-16 is converted to UTF-8, and other encodings are "
+                    + "refused.")
     private boolean raw;
 
     @Option(
@@ -81,21 +83,22 @@ public final class SubmitCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "30s",
             converter = Durations.class,
-            description = "When an undelivered value counts as unknown. Default: ${DEFAULT-VALUE}.")
+            description = "How long to wait for a value's delivery before its outcome counts as unknown. Default: "
+                    + "${DEFAULT-VALUE}.")
     private Duration deadline = Duration.ofSeconds(30);
 
     @Option(
             names = {"-o", "--outstanding"},
             paramLabel = "N",
             defaultValue = "4096",
-            description = "Values under way at once. Default: ${DEFAULT-VALUE}.")
+            description = "How many values may be in flight at a time. Default: ${DEFAULT-VALUE}.")
     private int outstanding;
 
     @Option(
             names = {"-p", "--proposer"},
             paramLabel = "ID",
             defaultValue = "0",
-            description = "The proposer to begin with. Default: ${DEFAULT-VALUE}.")
+            description = "The id of the proposer to try first. Default: ${DEFAULT-VALUE}.")
     private int proposer;
 
     @Mixin

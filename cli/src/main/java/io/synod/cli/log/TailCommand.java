@@ -30,8 +30,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "tail",
         description = {
-                "Prints the delivered log: instance, colon, index, tab, value; or a JSON object a line.",
-                "In a value control characters but tabs are written as \\n, \\r or \\x1b, so that each has one line.",
+                "Prints the delivered log, one value per line: INSTANCE:INDEX, a tab and the value, or a JSON object.",
+                "Control characters other than tabs are escaped, as in \\n, \\r or \\x1b, so that each value takes one "
+                        + "line.",
                 "Any learner prints the same lines for the same part of the log."
         })
 public final class TailCommand implements Callable<Integer> {
@@ -48,40 +49,45 @@ public final class TailCommand implements Callable<Integer> {
             paramLabel = "N|TIME|earliest|latest",
             defaultValue = "earliest",
             description = {
-                    "Where to begin: an instance, an instance and an index as 42:7, a time as 2026-12-24T18:00:00Z, the earliest that is retained, or the",
-                    "present. Default: ${DEFAULT-VALUE}."
+                    "Where to begin: an instance, an instance and index such as 42:7, a time such as "
+                            + "2026-12-24T18:00:00Z, earliest (the oldest retained value) or latest (the present). "
+                            + "Default: ${DEFAULT-VALUE}."
             })
     private String from = "earliest";
 
-    @Option(names = {"-f", "--follow"}, description = "Continue as values are delivered, until stopped.")
+    @Option(names = {"-f", "--follow"}, description = "Keep printing values as they are delivered, until stopped.")
     private boolean follow;
 
     @Option(names = {"-n", "--limit"}, paramLabel = "COUNT",
-            description = "Stop after so many values, and the rest of an append.")
+            description = "Stop after COUNT values, but print the rest of an atomic append that has begun.")
     private long limit = Long.MAX_VALUE;
 
     @Option(
             names = {"-l", "--learner"},
             paramLabel = "ID",
-            description = "The learner (or replica) to ask. Default: any that serves, and another if that one fails.")
+            description = "The learner (or replica) to read from. Default: any available one, and another if that one "
+                    + "fails.")
     private @Nullable Integer learner;
 
     @Option(
             names = "--format",
             paramLabel = "text|long|json|raw",
             defaultValue = "text",
-            description = "How to print a value; long: with time, streams and headers; raw: only its bytes as they are, and a line feed. Default: ${DEFAULT-VALUE}.")
+            description = "How to print a value. The format long adds the time, streams and headers; raw prints only "
+                    + "the unchanged bytes and a line feed. Default: ${DEFAULT-VALUE}.")
     private ValueFormat format = ValueFormat.TEXT;
 
     @Option(names = {"-s", "--stream"}, paramLabel = "NAME",
-            description = "Only the values of this stream, or of all that begin as NAME* does. May be repeated.")
+            description = "Print only the values of this stream. NAME* selects all streams whose names begin with "
+                    + "NAME. May be repeated.")
     private List<String> streams = new ArrayList<>();
 
     @Option(names = {"-r", "--reverse"}, description = "Begin at the end, and print the newest first.")
     private boolean reverse;
 
     @Option(names = "--consumer", paramLabel = "NAME",
-            description = "Go on where this consumer is, and move it each second and at the end. --from holds only for a new consumer.")
+            description = "Start at this consumer's position, and save the new position each second and at the end. "
+                    + "--from applies only to a new consumer.")
     private @Nullable String consumer;
 
     @Override

@@ -30,8 +30,9 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "trim",
         description = {
-                "Has the acceptors drop all up to instance N.",
-                "Refused if the trim quorum does not hold that much; names the learner that is in the way."
+                "Makes the acceptors delete all instances up to instance N.",
+                "The trim is refused unless a trim quorum of learners has stored those instances. The refusal names "
+                        + "the learner that is behind."
         })
 public final class TrimCommand implements Callable<Integer> {
 
@@ -51,15 +52,16 @@ public final class TrimCommand implements Callable<Integer> {
     @Option(
             names = {"-l", "--learner"},
             paramLabel = "ID",
-            description = "The learner (or replica) to ask. Default: the cluster's trimmer, or any that may.")
+            description = "The learner (or replica) that requests the trim. Default: the cluster's trimmer, or any "
+                    + "learner that may request trims.")
     private @Nullable Integer learner;
 
     @Option(
             names = {"-x", "--exclude"},
             paramLabel = "ID",
             split = ",",
-            description = "Learners (or replicas) not to wait for until they are back, if acceptors have missed them for "
-                    + "paxos.learner.exclude-after (10 minutes).")
+            description = "Learners (or replicas) that trims stop waiting for until they return. Acceptors must not "
+                    + "have heard from them for paxos.learner.exclude-after (10 minutes).")
     private List<Integer> excluded = new ArrayList<>();
 
     @Override

@@ -34,7 +34,7 @@ public final class ClusterOption {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "The token for HTTP (default: SYNOD_TOKEN_FILE).")
+            description = "The file with the token for HTTP requests (default: SYNOD_TOKEN_FILE).")
     @Nullable
     Path tokenFile;
 

@@ -28,8 +28,9 @@ import picocli.CommandLine.Spec;
 
 /** {@code synod init}: writes keys, tokens and a folder for each host of a cluster of replicas. */
 @Command(name = "init", description = {
-        "Writes keys, tokens and a folder for each host of a new cluster of replicas.",
-        "Copy each folder to its host, and run its script install there. Commands then take --cluster DIR/cluster.yml.",
+        "Sets up a new cluster of replicas: writes its keys, its tokens and one folder per host.",
+        "Copy each folder to its host, and run the folder's install script there. Then pass --cluster DIR/cluster.yml "
+                + "to other commands.",
         "--add and --refresh ask the running cluster who its members are."
 })
 public final class InitCommand implements Callable<Integer> {
@@ -38,14 +39,15 @@ public final class InitCommand implements Callable<Integer> {
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9:][A-Za-z0-9.:_-]*");
     private static final int PORT_MAX = 65_535;
 
-    @Parameters(index = "0", paramLabel = "DIR", description = "where the files are, or are to be")
+    @Parameters(index = "0", paramLabel = "DIR", description = "the directory that holds, or will hold, the files")
     private Path directory = Path.of("cluster");
 
     @Parameters(index = "1..*", paramLabel = "HOST",
-            description = "a name or address by which the others reach a host; HOST:PORT for another UDP port than 7500 + id")
+            description = "the name or address at which the other hosts reach this host; write HOST:PORT for a UDP "
+                    + "port other than 7500 + id")
     private List<String> hosts = new ArrayList<>();
 
-    @Option(names = "--name", paramLabel = "NAME", description = "the name of a new cluster (default: that of DIR)")
+    @Option(names = "--name", paramLabel = "NAME", description = "the name of a new cluster (default: the name of DIR)")
     private @Nullable String name;
 
     @Option(names = "--add", paramLabel = "HOST",
@@ -53,7 +55,8 @@ public final class InitCommand implements Callable<Integer> {
     private @Nullable String added;
 
     @Option(names = "--refresh",
-            description = "write the folders of all members anew, after keys, tokens or replica.yml in DIR have changed")
+            description = "rewrite the folders of all members, after you have changed the keys, tokens or replica.yml "
+                    + "in DIR")
     private boolean refresh;
 
     @Spec

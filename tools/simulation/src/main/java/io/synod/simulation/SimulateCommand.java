@@ -17,7 +17,8 @@ import picocli.CommandLine.Spec;
 /** The command line of the simulation. */
 @Command(
         name = "synod simulate",
-        description = "Runs simulated clusters under faults and checks every rule. What happens follows from the seed.",
+        description = "Runs simulated clusters under faults and checks every rule. The seed determines what happens in "
+                + "a run.",
         mixinStandardHelpOptions = true,
         usageHelpAutoWidth = true,
         exitCodeListHeading = "%nExit status:%n",
@@ -45,7 +46,8 @@ public final class SimulateCommand implements Callable<Integer> {
             description = "How many seeds to run (default: ${DEFAULT-VALUE}).")
     private long seeds;
 
-    @Option(names = "--seed", paramLabel = "S", description = "Runs only this seed and prints its options.")
+    @Option(names = "--seed", paramLabel = "S",
+            description = "Runs only this seed, and prints the options drawn from it.")
     private @Nullable Long seed;
 
     @Option(names = "--first", paramLabel = "S", defaultValue = "1",
@@ -53,14 +55,15 @@ public final class SimulateCommand implements Callable<Integer> {
     private long first;
 
     @Option(names = "--mix", defaultValue = "BROAD",
-            description = "What seeds are drawn from: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+            description = "The mix of scenarios from which each seed draws its run: ${COMPLETION-CANDIDATES} (default: "
+                    + "${DEFAULT-VALUE}).")
     private Mix mix = Mix.BROAD;
 
     @Option(names = "--threads", paramLabel = "N",
             description = "How many seeds run at a time (default: one for each processor).")
     private int threads = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--keep-going", description = "Runs all seeds, also after one has failed.")
+    @Option(names = "--keep-going", description = "Runs all seeds, even after one has failed.")
     private boolean keepGoing;
 
     @Option(names = "--trace", description = "With --seed: prints what happens in the run.")

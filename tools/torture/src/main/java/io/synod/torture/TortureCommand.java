@@ -27,10 +27,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "torture",
         description = {
-                "Harms a temporary cluster under load, and checks what clients were told against what learners delivered.",
-                "Processes are killed and halted, links cut, datagrams lost, a disk filled, stores wiped, members exchanged; then "
-                        + "everything heals. The faults follow from the seed. Cuts and losses need root and iptables, the full "
-                        + "disk root and loop devices; otherwise they are left out."
+                "Injects faults into a temporary cluster under load, and checks what clients were told against what "
+                        + "learners delivered.",
+                "The command kills and halts processes, cuts links, drops datagrams, fills a disk, wipes stores and "
+                        + "replaces members. Then it heals the cluster. The seed determines the faults. Cutting links "
+                        + "and dropping datagrams need root and iptables, and filling a disk needs root and loop "
+                        + "devices. Without those, these faults are skipped."
         },
         exitCodeList = {
                 "0:nothing went wrong",
@@ -51,15 +53,16 @@ public final class TortureCommand implements Callable<Integer> {
     private static final long MILLIS_A_MINUTE = 60_000;
 
     @Option(names = "--minutes", paramLabel = "N", defaultValue = "10",
-            description = "For how long (default: ${DEFAULT-VALUE}).")
+            description = "How many minutes to run (default: ${DEFAULT-VALUE}).")
     private double minutes;
 
     @Option(names = "--seed", paramLabel = "S",
-            description = "What the faults follow from (default: drawn, and printed).")
+            description = "The seed that determines the faults (default: a random seed, which is printed).")
     private @Nullable Long seed;
 
     @Option(names = "--csv", paramLabel = "FILE",
-            description = "Writes every ten seconds values, latencies, and memory and file sizes of each process.")
+            description = "Write statistics to this file every ten seconds: values, latencies, and each process' "
+                    + "memory and file sizes.")
     private @Nullable Path csv;
 
     @Spec

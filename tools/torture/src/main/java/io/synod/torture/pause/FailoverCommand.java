@@ -33,8 +33,8 @@ import picocli.CommandLine.Spec;
         name = "failover",
         hidden = true,
         description = {
-                "Kills the leader of a cluster of its own again and again under load, and measures how long nothing is delivered.",
-                "Exit status 0 only if that was less than a second each time."
+                "Repeatedly kills the leader of a temporary cluster under load, and measures how long delivery pauses.",
+                "The exit status is 0 only if every pause was shorter than a second."
         })
 public final class FailoverCommand implements Callable<Integer> {
 
@@ -48,15 +48,15 @@ public final class FailoverCommand implements Callable<Integer> {
     private static final int SEVERAL = 1_000;
 
     @Option(names = "--kills", paramLabel = "N", defaultValue = "100",
-            description = "How often. Default: ${DEFAULT-VALUE}.")
+            description = "How many times to kill the leader. Default: ${DEFAULT-VALUE}.")
     private int kills;
 
     @Option(names = {"-o", "--outstanding"}, paramLabel = "N", defaultValue = "100",
-            description = "Values under way. Default: ${DEFAULT-VALUE}.")
+            description = "How many values may be in flight at a time. Default: ${DEFAULT-VALUE}.")
     private int outstanding;
 
     @Option(names = "--proposers", paramLabel = "N", defaultValue = "2",
-            description = "How many there are. Default: ${DEFAULT-VALUE}.")
+            description = "How many proposers the cluster has. Default: ${DEFAULT-VALUE}.")
     private int proposers;
 
     @Spec

@@ -36,9 +36,9 @@ import picocli.CommandLine.Spec;
         name = "reconfigure",
         hidden = true,
         description = {
-                "Adds and removes acceptors of a cluster of its own under load, and measures how long nothing is delivered, and when throughput"
-                        + " is back, beside kills of the leader.",
-                "Exit status 0 only if no value was refused or lost."
+                "Adds and removes acceptors of a temporary cluster under load. Measures how long delivery pauses and "
+                        + "when throughput recovers. For comparison, it measures kills of the leader too.",
+                "The exit status is 0 only if no value was refused or lost."
         })
 public final class ReconfigureCommand implements Callable<Integer> {
 
@@ -67,15 +67,15 @@ public final class ReconfigureCommand implements Callable<Integer> {
     private static final long WINDOW_BYTES = 16L << 20;
 
     @Option(names = "--kills", paramLabel = "N", defaultValue = "3",
-            description = "How often the leader is killed before. Default: ${DEFAULT-VALUE}.")
+            description = "How many times to kill the leader before the acceptors change. Default: ${DEFAULT-VALUE}.")
     private int kills;
 
     @Option(names = {"-o", "--outstanding"}, paramLabel = "N", defaultValue = "1000",
-            description = "Values under way. Default: ${DEFAULT-VALUE}.")
+            description = "How many values may be in flight at a time. Default: ${DEFAULT-VALUE}.")
     private int outstanding;
 
     @Option(names = "--warmup", paramLabel = "TIME", converter = Durations.class,
-            description = "How long the load runs before. Default: 15s.")
+            description = "How long the load runs before the first measurement. Default: 15s.")
     private Duration warmup = Duration.ofSeconds(15);
 
     @Spec
