@@ -190,10 +190,10 @@ public final class Replicated<T> implements AutoCloseable {
     }
 
     boolean isClosed() {
-return object.isClosed();
-}
+        return object.isClosed();
+    }
 
-List<String> warnings() {
+    List<String> warnings() {
         return object.warnings();
     }
 

@@ -178,8 +178,8 @@ public final class Synod implements AutoCloseable {
                 new ReplicatedObject<>(name, copy, node.appender(), node.log(), learners), node.appender()::callBack);
         synchronized (this) {
             // A closed copy would otherwise keep its whole state in memory for as long as this connection lives.
-open.removeIf(Replicated::isClosed);
-open.add(replicated);
+            open.removeIf(Replicated::isClosed);
+            open.add(replicated);
         }
         return replicated;
     }

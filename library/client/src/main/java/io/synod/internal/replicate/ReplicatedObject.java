@@ -363,11 +363,11 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     }
 
     /** Returns whether {@link #close} has been called. */
-public boolean isClosed() {
-return closed.get();
-}
+    public boolean isClosed() {
+        return closed.get();
+    }
 
-/** Returns why this copy answers nothing, in one line; null while it answers, and once it is closed. */
+    /** Returns why this copy answers nothing, in one line; null while it answers, and once it is closed. */
     public @Nullable String whyFailed() {
         return parts.status().isClosed() ? null : parts.status().whyUnavailable();
     }
