@@ -50,7 +50,8 @@ final class Reports {
     private long endNanos = Long.MAX_VALUE;
 
     /**
-     * @param random draws the storage id under which a learner retracts its reports
+     * @param random supplies a new storage id when the learner retracts its reports. A report with the new id cancels
+     *     all reports with the former id
      */
     Reports(LearnerSettings settings, StorageId storageId, RandomGenerator random) {
         this.settings = settings;

@@ -311,8 +311,8 @@ final class SessionTable {
      */
     private void values(LogEntry.Values values, @Nullable Digest key, int leftOutBytes) {
         if (uses != null) {
-            // Values that are already buffered may cut a new block into pieces. In total there are at most twice as
-            // many pieces as blocks, so each block counts with the overhead of two pieces.
+            // This is the most that buffering the block can cost. A block that overlaps buffered values is split into
+            // pieces. There are at most twice as many pieces as blocks, so the overhead of two pieces is added.
             sessionsCost += values.body().length() + leftOutBytes + 2 * SessionLimits.BUFFERED_OVERHEAD_BYTES;
         }
         Session session = use(values.session());

@@ -163,10 +163,10 @@ final class TrimRequester {
     }
 
     /**
-     * Asks for a trim because an acceptor is nearly full, however few instances were delivered since the last request.
-     * The request normally spares the newest instances, but includes them if all older instances are already trimmed.
-     * Otherwise the acceptor would fill up and accept nothing, nothing more would be delivered, and no further trim
-     * would be requested.
+     * Asks for a trim because an acceptor is nearly full, even if only a few instances were delivered since the last
+     * request. The request normally spares the newest instances. If all older instances are already trimmed, it
+     * includes the newest ones too. Without this exception the acceptor would fill up and accept nothing, so nothing
+     * more would be delivered and no further trim would be requested.
      */
     void onNearlyFull(long trimPoint, long delivered, long nowNanos) {
         if (!settings.trim().allowed() || nowNanos < nextNearlyFullNanos) {

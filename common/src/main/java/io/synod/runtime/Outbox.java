@@ -100,8 +100,8 @@ final class Outbox {
     }
 
     /**
-     * Returns when the next round is due, because a link must send or a datagram that was held back for more votes must
-     * leave; {@link Long#MAX_VALUE} for never.
+     * Returns the time at which the outbox next needs a round, or {@link Long#MAX_VALUE} if it needs none. It needs a
+     * round when a link is due to send, or when a datagram must stop waiting for more votes.
      */
     long nextDeadlineNanos() {
         return Math.min(deadlineNanos, linksDueNanos);

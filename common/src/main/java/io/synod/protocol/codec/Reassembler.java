@@ -41,8 +41,8 @@ public final class Reassembler {
     /**
      * Identifies an incomplete message.
      *
-     * @param client the only client whose fragments count for the message; null if the fragments of all configured
-     *     nodes count
+     * @param client the client that sends the message, so that its fragments are never combined with another sender's.
+     *     It is null if the sender is not a client, and then fragments from different nodes may be combined
      */
     private record Key(@Nullable NodeId client, long hash, int length, int chunkBytes) {}
 

@@ -23,7 +23,7 @@ public record AppendFindings(LogId log, List<Finding> conditions, List<Place> co
         UNCHANGED,
         /** The stream has changed since the position in the condition: it has a value at {@link Finding#place}. */
         CHANGED,
-        /** The log is no longer retained at the position in the condition. It now begins at {@link Finding#place}. */
+        /** The condition names a position that retention has dropped. The log now begins at {@link Finding#place}. */
         GONE
     }
 
