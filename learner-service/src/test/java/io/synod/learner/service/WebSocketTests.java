@@ -1,6 +1,7 @@
 package io.synod.learner.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.Deliveries;
@@ -19,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +93,12 @@ class WebSocketTests {
             values += texts.length;
         }
         return values;
+    }
+
+    /** The clients of a test that failed would otherwise make each later test wait for its whole timeout. */
+    @AfterEach
+    void cutOffClients() {
+        http.shutdownNow();
     }
 
     /** Cuts off the clients that are left. One of the JDK's (25.0.3) may continue to answer pings after it was aborted. */
@@ -270,6 +278,8 @@ class WebSocketTests {
         for (int i = 0; i < 40; i++) {
             sockets.add(open(JSON, "", new ReceivedValues()));
         }
+        // The server answers the handshake before it takes the subscriber's place.
+        await().until(() -> subscribers.count() == 40);
         try {
             open(JSON, "", new ReceivedValues()).abort();
             throw new AssertionError("it was taken");
