@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -37,6 +38,16 @@ class LockRegistryTests {
     @AfterAll
     static void stop() {
         synod.close();
+    }
+
+    /** A copy that learns of a grant only while it catches up waits a second longer than the time to live. */
+    @BeforeEach
+    void letBothCopiesCatchUp() {
+        for (SynodLockRegistry registry : List.of(here, there)) {
+            SynodLock lock = registry.obtain("first");
+            lock.lock();
+            lock.unlock();
+        }
     }
 
     @AfterEach
