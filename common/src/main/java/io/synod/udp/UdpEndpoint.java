@@ -141,10 +141,14 @@ public final class UdpEndpoint implements AutoCloseable {
 
     /**
      * Gives a listener the description from {@link #path} once offload or NIO is chosen, and whenever the description
-     * changes. The listener may be called on any thread.
+     * changes. The listener may be called on any thread. If the endpoint is not open, the listener is never called,
+     * because a loop that fails at once closes its endpoint while the node is still starting.
      */
     public void watchPath(Consumer<String> listener) {
-        require().offload.watch(listener);
+        Socket s = socket;
+        if (s != null) {
+            s.offload.watch(listener);
+        }
     }
 
     /** Returns a description of the latest network error, or null if there was none. */

@@ -117,6 +117,17 @@ class OffloadTests {
     }
 
     @Test
+    void aClosedEndpointHasNoPathToTell() throws IOException {
+        UdpEndpoint endpoint = open("127.0.0.1", false);
+        endpoint.close();
+        List<String> paths = new ArrayList<>();
+
+        endpoint.watchPath(paths::add);
+
+        assertThat(paths).isEmpty();
+    }
+
+    @Test
     void aRunHasEqualLengthsButTheLastAndOneDestination() {
         DatagramBatch batch = new DatagramBatch(10, 1 << 20);
         int[][] lengthAndPort = {{9, 1}, {9, 1}, {5, 1}, {5, 1}, {9, 1}, {9, 2}};
