@@ -112,8 +112,9 @@ class ContainersIT {
         LEARNERS.forEach(learner -> cluster().awaitDelivered(learner, delivered));
         Await.until("acceptors have trimmed", SOON, () -> trim(delivered).statusCode() == 200,
                 () -> trim(delivered).body());
-        assertThat(ACCEPTORS).allMatch(
-                acceptor -> cluster().state(acceptor, "acceptor").path("trimPoint").asLong(-1) >= delivered);
+        // A service may show a state that is 100 ms old.
+        Await.until("each acceptor shows the trim", Duration.ofSeconds(2), () -> ACCEPTORS.stream()
+                .allMatch(acceptor -> cluster().state(acceptor, "acceptor").path("trimPoint").asLong(-1) >= delivered));
         submit("the first after the trim");
     }
 
