@@ -1,5 +1,7 @@
 package io.synod.cli.log;
 
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Rest;
 import io.synod.cli.shared.Roster;
 import io.synod.cluster.ClusterFile;
@@ -7,6 +9,7 @@ import io.synod.cluster.ServiceCalls;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LogFeed;
 import io.synod.udp.PeerAddress;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -16,12 +19,15 @@ import org.jspecify.annotations.Nullable;
 /** The log as one learner at a time gives it. Unless the user has named that learner, another one can take over. One thread uses it. */
 final class LearnerFeed implements AutoCloseable {
 
+    private static final Duration MEMBERS_PERIOD = Duration.ofSeconds(5);
+
     private final ServiceCalls calls;
     private final List<String> streams;
     /** The learners that have failed at {@link #failedAt}. None is tried twice at one position. */
     private final Set<PeerAddress> failed = new HashSet<>();
     private String failedAt = "";
-    private @Nullable ClusterFile cluster;
+    private final Thread membersWatch = Thread.ofVirtual().name("members").unstarted(this::watchMembers);
+    private volatile @Nullable ClusterFile cluster;
     private Rest learner;
     private LogFeed feed;
     private @Nullable Rest successor;
@@ -38,6 +44,27 @@ final class LearnerFeed implements AutoCloseable {
         this.cluster = cluster;
         this.feed = LogFeed.at(only(learner), null, from);
         feed.filter(streams);
+        membersWatch.start();
+    }
+
+    /**
+     * Keeps the list of members current while the log is read. By the time the learner fails, or its silence is
+     * noticed, all members that were known at the start may have been replaced.
+     */
+    private void watchMembers() {
+        for (ClusterFile known = cluster; known != null; known = cluster) {
+            try {
+                Thread.sleep(MEMBERS_PERIOD);
+                cluster = Roster.find(known, calls).file();
+            } catch (InterruptedException _) {
+                return;
+            } catch (CommandFailure e) {
+                // The reading thread meets any other failure itself, and reports it, when it needs another learner.
+                if (e.status() == ExitStatus.INTERRUPTED) {
+                    return;
+                }
+            }
+        }
     }
 
     private Learners only(Rest one) {
@@ -82,6 +109,7 @@ final class LearnerFeed implements AutoCloseable {
 
     @Override
     public void close() {
+        membersWatch.interrupt();
         feed.close();
     }
 }
