@@ -21,8 +21,6 @@ final class Recording implements AutoCloseable {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final String EARLIEST = "earliest";
-    /** The commands that the library submits for locks begin like this, in Base64. */
-    private static final String COMMAND_MARK = "sx6XXAjk";
     private static final int PAGE_VALUES_MAX = 2_000;
     private static final int LONG_POLL_MILLIS = 1_000;
     private static final Duration ANSWER_MAX = Duration.ofSeconds(6);
@@ -141,7 +139,8 @@ final class Recording implements AutoCloseable {
         }
         for (JsonNode value : values) {
             String id = Payload.idOf(value.path("value").asString());
-            if (id.startsWith(COMMAND_MARK)) {
+            if (ObjectValues.isOfObject(id)) {
+                id = ObjectValues.idOf(id, value.required("session").asString(), value.required("number").asLong());
                 history.allow(id);
             }
             current.delivered(value.path("instance").asLong(), value.path("index").asInt(), id);
