@@ -6,6 +6,7 @@ import io.synod.submission.AppendOutcome;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
@@ -19,10 +20,19 @@ final class AppendProblems {
         List<Map<String, @Nullable String>> conflicts =
                 conflicting.conflicts().stream().map(AppendProblems::members).toList();
         ProblemDetail problem = Problems.of(HttpStatus.CONFLICT, ProblemType.CONFLICT,
-                "A stream has changed, or a consumer is elsewhere. Nothing of the append is in the log; read again, and decide anew.");
+                conflicting.conflicts().stream().map(AppendProblems::sentence).collect(Collectors.joining(" "))
+                        + " Nothing of the append is in the log; read again, and decide anew.");
         problem.setProperty("logId", conflicting.log().toString());
         problem.setProperty("conflicts", conflicts);
         return problem;
+    }
+
+    private static String sentence(AppendOutcome.Conflict conflict) {
+        if (!conflict.isOfConsumer()) {
+            return "The stream '" + conflict.name() + "' has a value at " + conflict.actual() + ".";
+        }
+        return "The consumer '" + conflict.name() + "' "
+                + (conflict.actual().isNowhere() ? "does not exist." : "is at " + conflict.actual() + ".");
     }
 
     private static Map<String, @Nullable String> members(AppendOutcome.Conflict conflict) {

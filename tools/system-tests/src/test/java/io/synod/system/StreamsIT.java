@@ -85,6 +85,8 @@ class StreamsIT {
         JsonNode place = cluster.post(LEARNER, "/api/appends", cancelling(read)).requireStatus(201).json();
         JsonNode conflict = cluster.post(CLIENT, "/api/appends", cancelling(read)).requireStatus(409).json();
         assertThat(conflict.path("type").asString()).isEqualTo("urn:synod:problem:conflict");
+        assertThat(conflict.path("detail").asString()).startsWith(
+                "The stream 'booking-17' has a value at " + conflict.at("/conflicts/0/actual").asString() + ".");
         assertThat(conflict.at("/conflicts/0/actual").asString())
                 .isEqualTo(place.path("instance").asLong() + ":" + place.path("index").asInt());
         assertThat(valuesOf(cluster, "stream=booking-*&order=newest")).containsExactly("cancelled", "booked");
