@@ -73,7 +73,7 @@ final class ClusterNotes {
             return null;
         }
         return senders.firstKey() == 0
-                ? "datagrams are in plain text; ./synod up makes a key when none of the cluster runs"
+                ? "datagrams are in plain text, because the cluster has no key (docs/keys-and-tokens.md)"
                 : "datagrams are sealed with " + keyName(senders.firstKey());
     }
 

@@ -68,8 +68,9 @@ final class DropLog implements AutoCloseable {
 
     private static void rejected(RejectReason reason, long more) {
         switch (reason) {
-            // These rejections occur whenever a node starts: a sender that is not admitted is asked for a token.
-            case NOT_ADMITTED, LEFT_INCARNATION -> log.debug("Rejected {} datagrams: {}", more, reason.tag());
+            // These rejections occur whenever a node starts: a sender that is not admitted is asked for a token, and its
+            // answer may arrive late or twice.
+            case NOT_ADMITTED, LEFT_INCARNATION, TOKEN -> log.debug("Rejected {} datagrams: {}", more, reason.tag());
             case CLUSTER -> log.warn(
                     "Rejected {} datagrams since the last such line: cluster. Their senders have another"
                             + " cluster name, or they are replicas and this node is not",
