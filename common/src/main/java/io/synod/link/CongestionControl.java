@@ -6,9 +6,9 @@ import io.synod.role.LinkState;
 /**
  * Decides how many bytes a link may have in flight, and how fast it sends them. It follows RFC 9002, section 7: slow
  * start, at most one reduction per round trip, pacing, and no growth while the window is not used. It also takes the
- * queueing delay towards the peer into account. Without a queue the window grows fast, and a rare loss is treated as
- * noise on the path. With a queue the window grows and shrinks as in NewReno. Frequent loss always shrinks the window.
- * Not thread-safe.
+ * queueing delay towards the peer into account. While there is no queueing delay, the window grows fast, and a rare
+ * loss is treated as noise on the path. While there is such a delay, the window grows and shrinks as in NewReno.
+ * Frequent loss always shrinks the window. Not thread-safe.
  */
 final class CongestionControl {
 
@@ -33,8 +33,8 @@ final class CongestionControl {
     private static final double KEPT_MIN = 0.7;
 
     /**
-     * If a larger share of the fragments is lost, the window shrinks even without queueing delay. Such a loss means
-     * that a buffer on the path overflows, but is too small to cause a measurable delay.
+     * If more than this share of the fragments is lost, the window shrinks even without queueing delay. Such heavy loss
+     * means that a buffer on the path overflows, and that the buffer is too small to cause a measurable delay.
      */
     private static final double LOSS_SHARE_MAX = 0.04;
 
@@ -56,7 +56,10 @@ final class CongestionControl {
      */
     private static final long PACED_NANOS_MIN = 1_000_000;
 
-    /** A burst may be as large as the pacing rate allows in this time, because a loop may wake up late by this much. */
+    /**
+     * A burst may be as large as the pacing rate allows in this time, because the event loop may wake up late by this
+     * much.
+     */
     private static final long BURST_NANOS = 2_000_000;
 
     private static final int BURST_FRAGMENTS_MIN = 10;
@@ -106,8 +109,8 @@ final class CongestionControl {
     }
 
     /**
-     * Returns the largest useful batch in bytes, which is what the link sends in {@code BATCH_NANOS} but at least
-     * {@code WINDOW_BYTES_MIN} (see {@link LinkState#batchBytes}).
+     * Returns the size of the largest useful batch (see {@link LinkState#batchBytes}). That is the number of bytes that
+     * the link sends in {@code BATCH_NANOS}, but at least {@code WINDOW_BYTES_MIN}.
      */
     int batchBytes() {
         double share = Math.min(1, (double) BATCH_NANOS / Math.max(1, roundTrip.smoothedNanos()));
@@ -201,7 +204,7 @@ final class CongestionControl {
     }
 
     /**
-     * Returns to slow start, because nothing was acknowledged for so long that the state of the path is unknown (RFC
+     * Goes back to slow start, because nothing was acknowledged for so long that the state of the path is unknown (RFC
      * 9002, 7.6).
      */
     void restart() {

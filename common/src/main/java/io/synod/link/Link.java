@@ -33,16 +33,16 @@ public final class Link implements LinkState {
     private static final long RECEIVING_NANOS = 250_000_000;
 
     /**
-     * The loop sleeps to let fragments accumulate only if the round trip is at least this long. On a shorter path
-     * fragments arrive in bursts, and the sleep would be a large part of a message's transfer time.
+     * The event loop may sleep to let fragments accumulate, but only if the round trip is at least this long. On a
+     * shorter path fragments arrive in bursts, and the sleep would be a large part of a message's transfer time.
      */
     private static final long REST_ROUND_TRIP_NANOS_MIN = 1_000_000;
 
     private static final long REST_NANOS = 500_000;
 
     /**
-     * The loop sleeps to let fragments accumulate only if a message still lacks at least this many fragments. At 100
-     * Mbit/s, that many fragments take about {@code REST_NANOS} to arrive.
+     * The event loop may sleep to let fragments accumulate, but only if a message still lacks at least this many
+     * fragments. At 100 Mbit/s, that many fragments take about {@code REST_NANOS} to arrive.
      */
     private static final int REST_FRAGMENTS_MIN = 5;
 
@@ -99,16 +99,16 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Returns when the pending acknowledgement must be sent, in its own datagram if necessary; {@link Long#MAX_VALUE}
-     * if none is pending.
+     * Returns the time by which the pending acknowledgement must be sent, in its own datagram if necessary. Returns
+     * {@link Long#MAX_VALUE} if no acknowledgement is pending.
      */
     public long acknowledgeNanos() {
         return receiver.acknowledgeNanos();
     }
 
     /**
-     * Returns when {@link #transmit} is next due if no datagram arrives and no message is queued before then;
-     * {@link Long#MAX_VALUE} for never.
+     * Returns the time at which {@link #transmit} is next due, or {@link Long#MAX_VALUE} for never. The time holds only
+     * until a datagram arrives or a message is queued.
      */
     public long transmitNanos() {
         return sender.deadlineNanos();
@@ -136,9 +136,9 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Returns how long the loop may sleep before it reads the peer's next fragments, which cannot complete a message
-     * yet. A slow network delivers fragments one by one, and waking up for each fragment costs more than processing the
-     * fragment.
+     * Returns how long the event loop may sleep before it reads more fragments from the peer. The loop may sleep only
+     * while the next few fragments cannot complete a message. A slow network delivers fragments one by one, and waking
+     * up for each fragment costs more than processing the fragment.
      */
     public long restNanos() {
         return receiver.fragmentsAwaited() >= REST_FRAGMENTS_MIN
@@ -153,8 +153,8 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Marks the fragments in flight for retransmission. A peer that challenges this node does not accept this node's
-     * datagrams yet, so it has dropped those fragments.
+     * Marks the fragments in flight for retransmission. The peer has challenged this node, which shows that it does not
+     * accept this node's datagrams yet. So the peer has dropped those fragments.
      */
     public void onChallenged() {
         sender.onDropped();

@@ -17,8 +17,8 @@ public final class LinkPool {
         void fragmentSent(int bytes, boolean repeat);
 
         /**
-         * Messages were dropped before the peer had acknowledged them, because too many bytes were queued or the peer
-         * was silent or had restarted.
+         * Messages were dropped before the peer had acknowledged them. Either too many bytes were queued, or the peer
+         * was silent, or the peer had restarted.
          */
         void messagesGivenUp(int messages);
 
@@ -38,7 +38,7 @@ public final class LinkPool {
      */
     private static final long UNTOUCHED_NANOS_MAX = 10_000_000_000L;
 
-    /** The shorter timeout for incomplete messages that applies when another sender needs their room. */
+    /** When another sender needs room, incomplete messages are dropped after this shorter time without a fragment. */
     private static final long CROWDED_NANOS_MAX = 1_000_000_000L;
 
     final int chunkBytes;
@@ -91,11 +91,11 @@ public final class LinkPool {
     }
 
     /**
-     * Reserves memory for a message that is being received. Messages from clients may use half of the memory. A message
-     * that waits for an earlier message gets only a quarter of the limit that would otherwise apply to it, so that the
-     * earlier messages always fit.
+     * Reserves memory for a message that is being received. Messages from clients may use half of the memory. If a
+     * message must wait for an earlier message, its limit is only a quarter of the usual limit. This leaves room for
+     * the earlier messages, so that they always fit.
      *
-     * @param isNext whether no earlier message of its link is missing
+     * @param isNext whether the message is next in its link's order, so that it waits for no earlier message
      * @return whether there was room
      */
     boolean hold(LinkReceiver receiver, long bytes, boolean isNext, long nowNanos) {

@@ -21,7 +21,9 @@ final class LinkReceiver {
     /** How long an acknowledgement may wait to be added to a datagram that goes to the peer anyway. */
     static final long ACKNOWLEDGE_NANOS_MAX = 20_000_000;
 
-    /** The bookkeeping bytes that count against the memory limit for each stored message, in addition to its length. */
+    /**
+     * The bytes of bookkeeping that are added to the length of each stored message when the memory limit is checked.
+     */
     private static final int OVERHEAD_BYTES = 128;
 
     /** A message that is incomplete, or waits for an earlier message. */
@@ -189,7 +191,9 @@ final class LinkReceiver {
         return ready.poll();
     }
 
-    /** Returns when the pending acknowledgement must be sent; {@link Long#MAX_VALUE} if none is pending. */
+    /**
+     * Returns the time by which the pending acknowledgement must be sent; {@link Long#MAX_VALUE} if none is pending.
+     */
     long acknowledgeNanos() {
         return owesAcknowledgement ? acknowledgeNanos : Long.MAX_VALUE;
     }
@@ -222,7 +226,7 @@ final class LinkReceiver {
         return ofClient;
     }
 
-    /** When the last fragment came. */
+    /** The time at which the latest fragment arrived. */
     long touchedNanos() {
         return touchedNanos;
     }

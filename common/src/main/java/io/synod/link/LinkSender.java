@@ -20,8 +20,8 @@ final class LinkSender {
     private static final long FIRST_PROBE_NANOS = 50_000_000;
 
     /**
-     * The longest wait before an unacknowledged fragment is sent again as a probe, unless a round trip takes longer.
-     * The waits double from the third probe on.
+     * The longest wait before an unacknowledged fragment is sent again as a probe. The wait doubles from the third
+     * probe on, up to this limit. It exceeds the limit only if the round trip requires a longer wait.
      */
     private static final long PROBE_NANOS_MAX = 200_000_000;
 
@@ -69,7 +69,7 @@ final class LinkSender {
 
     /**
      * {@code flight} holds the fragments in flight, in the order of their last transmission, and {@code lost} holds the
-     * fragments to retransmit. An acknowledged fragment is removed only when it reaches the head of its queue.
+     * fragments to retransmit. In both queues, an acknowledged fragment is removed only when it reaches the head.
      */
     private final ArrayDeque<Sent> flight = new ArrayDeque<>(4);
 
@@ -208,8 +208,8 @@ final class LinkSender {
     }
 
     /**
-     * Queues lost fragments for retransmission. Returns when the next fragment will count as lost unless it is
-     * acknowledged first; {@link Long#MAX_VALUE} if there is no such fragment.
+     * Queues lost fragments for retransmission. Returns the time at which the next fragment will count as lost if it is
+     * still unacknowledged. Returns {@link Long#MAX_VALUE} if there is no such fragment.
      */
     private long detectLoss(long nowNanos) {
         for (Sent first = first(flight); first != null && arrivedSending - first.sending > 0; first = first(flight)) {
@@ -280,7 +280,7 @@ final class LinkSender {
 
     /**
      * Returns whether a fragment asks for an immediate acknowledgement. Each separate acknowledgement wakes this node,
-     * so a fragment asks for it only when the window or the detection of a loss depends on a quick answer.
+     * so a fragment asks only if a quick answer is needed to open the window or to detect a loss.
      */
     private boolean isUrgent(long nowNanos) {
         return bytesSinceUrgent >= control.windowBytes() / 4 || bytesInFlight >= control.windowBytes()
@@ -299,8 +299,8 @@ final class LinkSender {
     }
 
     /**
-     * Returns when {@link #transmit} is next due, as computed by its last call; {@link Long#MAX_VALUE} if nothing
-     * waits.
+     * Returns the time at which {@link #transmit} is next due, or {@link Long#MAX_VALUE} if no message is queued. The
+     * result was computed by the last call of {@code transmit}.
      */
     long deadlineNanos() {
         return deadlineNanos;
@@ -314,7 +314,7 @@ final class LinkSender {
         return queue.hasAnyOf(queuedNanos) && !isStalled(nowNanos);
     }
 
-    /** Returns whether messages wait, and the peer has acknowledged nothing for some time. */
+    /** Returns whether the peer has acknowledged nothing for some time although messages are queued for it. */
     boolean isStalled(long nowNanos) {
         return !queue.isEmpty() && nowNanos - progressNanos >= STALLED_NANOS + 4 * roundTrip.timeoutNanos();
     }

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the type of the message
  * @param ballot the message's ballot, if it has one
- * @param place the message's instance, or the client that submitted it
- * @param detail distinguishes the message from others with the same place
+ * @param place the message's instance, or the first instance of a promise page; the client of a Forward; 0 for a Submit
+ * @param detail distinguishes the message from other messages with the same {@code place}
  */
 record MessageKey(MessageType type, Ballot ballot, long place, long detail) {
 
     /**
-     * How many bytes at the start of a Submit's entries are hashed for its key. These bytes hold the first entry's
-     * session and value numbers, or its nonce.
+     * How many bytes at the start of a Submit's entries are hashed for its key. These bytes identify the first entry:
+     * they hold its session and its value numbers, or its nonce if the entry opens a session.
      */
     private static final int NAMING_BYTES = 32;
 

@@ -6,12 +6,12 @@ import io.synod.role.RoundTripEstimator;
 
 /**
  * Measures the round trip to a peer from echoed timestamps, so a sample never depends on which transmission was
- * answered. Each datagram carries a timestamp from its sender's clock. The peer echoes the newest timestamp once, and
- * adds the time that has passed since it received that timestamp.
+ * answered. Each datagram carries a timestamp from its sender's clock. The peer echoes the newest timestamp once. The
+ * echo is that timestamp plus the time that has passed since the timestamp reached the peer.
  *
  * <p>The peer's own timestamp minus the echo is the one-way delay to the peer, plus the unknown offset between the two
- * clocks. A rise of this value shows the queue in that direction alone (as in RFC 6817), so load in the other direction
- * is not mistaken for congestion. Not thread-safe.
+ * clocks. When this value rises, datagrams are queueing on the way to the peer (as in RFC 6817). The value measures
+ * that direction alone, so load in the other direction is not mistaken for congestion. Not thread-safe.
  */
 final class RoundTrip {
 
@@ -32,7 +32,7 @@ final class RoundTrip {
     /** The shortest round trip is forgotten after one or two periods of this length, because paths change. */
     private static final long PERIOD_NANOS = 30_000_000_000L;
 
-    /** The resolution of a loop's timers. */
+    /** The resolution of the event loop's timers. */
     private static final long GRANULARITY_NANOS = 1_000_000;
 
     /** Each new sample has the weight {@code 1 / SMOOTHING} in the smoothed queueing delay. */
@@ -70,8 +70,8 @@ final class RoundTrip {
     private void onDelay(int delayMicros) {
         long aboveBaseNanos = (delayMicros - baseMicros) * NANOS_PER_MICRO;
         long bothQueuesNanos = latestNanos - minNanos;
-        // The queue in one direction cannot exceed the queues in both directions together. If it seems to, the clocks
-        // have drifted apart.
+        // The queueing delay in one direction cannot exceed the queueing delay of the whole round trip. If it seems
+        // larger, the clocks have drifted apart.
         long forwardNanos = hasBase ? Math.clamp(aboveBaseNanos, 0, bothQueuesNanos) : 0;
         baseMicros = delayMicros - micros(forwardNanos);
         hasBase = true;

@@ -28,7 +28,7 @@ final class SendQueue {
 
     private static final long LAG_NANOS = 1_000_000_000L;
 
-    /** The bookkeeping bytes that count against the queue's limit for each message, in addition to its length. */
+    /** The bytes of bookkeeping that are added to the length of each message when the queue's limit is checked. */
     private static final int OVERHEAD_BYTES = 256;
 
     /**
@@ -77,8 +77,8 @@ final class SendQueue {
         if (forClient && bytes >= CLIENT_BYTES_MIN && !pool.mayQueueForClient()) {
             return true;
         }
-        // Accepts for a lagging acceptor are dropped, so that it has no long backlog to work through when a quorum
-        // needs its vote.
+        // Accept messages for a lagging acceptor are dropped. The acceptor then has no long backlog to work through
+        // when a quorum needs its vote.
         return bytes >= BYTES_MAX
                 || key.type() == MessageType.ACCEPT && bytes >= LAG_BYTES && hasAnyOf(nowNanos - LAG_NANOS);
     }

@@ -74,8 +74,8 @@ public final class Bytes {
     }
 
     /**
-     * Returns whether both objects are views of the same array, in which case keeping either object keeps the bytes of
-     * both in memory.
+     * Returns whether this object and {@code other} are views of the same array. If they are, a reference to either
+     * object keeps the bytes of both in memory.
      */
     @SuppressWarnings("ReferenceEquality") // the arrays are compared by identity on purpose
     public boolean sharesArrayWith(Bytes other) {

@@ -49,7 +49,7 @@ public record ClusterLayout(Ids acceptorIds, Ids proposerIds, Ids learnerIds, bo
     }
 
     /**
-     * Returns the highest id of a configured learner plus one, which is the number of learners unless the ids have
+     * Returns one more than the highest id of a configured learner. That is the number of learners unless the ids have
      * gaps.
      */
     public int learners() {
@@ -103,7 +103,10 @@ public record ClusterLayout(Ids acceptorIds, Ids proposerIds, Ids learnerIds, bo
         return Math.min(learnerIds.count(), learnerIds.count() / 2 + 1);
     }
 
-    /** Returns the highest configured id of a node type plus one. Returns 0 for clients, which are not configured. */
+    /**
+     * Returns one more than the highest id among the configured nodes of a type. Returns 0 for clients, which are not
+     * configured.
+     */
     public int count(NodeType type) {
         return switch (type) {
             case ACCEPTOR -> replicas ? 0 : acceptors();

@@ -4,8 +4,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Identifies the sender or the receiver of a datagram. A configured node is identified by its type and id, and the
- * field {@code incarnation} is 0. Clients are not configured, so a client is identified by its incarnation, the random
+ * Identifies the sender or the receiver of a datagram. A configured node is identified by its type and id, and has 0 in
+ * the field {@code incarnation}. Clients are not configured, so a client is identified by its incarnation, the random
  * number that its process drew at its start.
  *
  * @param type the type of the node

@@ -28,14 +28,15 @@ public final class ProtocolLimits {
     public static final int MESSAGE_BYTES_MAX = VALUE_BYTES_MAX + 4_096;
 
     /**
-     * The most bytes of entries that a submit or a batch may hold. The entries are passed on in other messages: a
-     * forward, an accept, an accepted, or a promise page. The limit leaves room for the other fields of those messages,
-     * so that none of them exceeds {@link #MESSAGE_BYTES_MAX}.
+     * The most bytes of entries that a submit or a batch may hold. Nodes pass the entries on in other messages:
+     * Forward, Accept, Accepted and PromisePage. The limit leaves room for the other fields of those messages, so that
+     * none of them exceeds {@link #MESSAGE_BYTES_MAX}.
      */
     public static final int BATCH_BYTES_MAX = MESSAGE_BYTES_MAX - 2_048;
 
     /**
-     * How many entries one instance may hold. There is a limit because an entry's ordinal is part of a session's id.
+     * How many entries one instance may hold. There is a limit because a session's id includes the ordinal of the entry
+     * that opened the session, which is that entry's index in its instance.
      */
     public static final int ENTRIES_MAX = 65_536;
 

@@ -25,30 +25,30 @@ public record SessionLimits(int sessionsMax, int windowMax, long expiryInstances
     public static final int KEYS_MAX = 1 << 21;
 
     /**
-     * The smallest limits that a cluster may be formed with. The learner inside a client has not seen the log's first
-     * entry, which holds the real limits, so it assumes these limits instead. Any value that this learner considers
-     * delivered is then also delivered by the learners that know the real limits.
+     * The smallest limits that a cluster may be formed with. The real limits are in the log's first entry. The learner
+     * inside a client has not seen that entry, so it assumes these smallest limits instead. Any value that this learner
+     * considers delivered is then also delivered by the learners that know the real limits.
      */
     public static final SessionLimits FLOOR = new SessionLimits(SESSIONS_FLOOR, 16_384, 100_000, KEYS_FLOOR);
 
     /**
      * The most bytes of one session's values that a learner buffers while it waits for the session's earlier values to
-     * be decided. Each value counts with its length field. The limit is part of the log's format, because every learner
-     * must drop the same values when the buffer is full. A client never has this many bytes in flight.
+     * be decided. The size of a value includes its length field. The limit is part of the log's format, because every
+     * learner must drop the same values when the buffer is full. A client never has this many bytes in flight.
      */
     public static final int BUFFERED_BYTES_MAX = 32 << 20;
 
     /**
-     * The most bytes of out-of-order values that a learner buffers for all sessions together. Each buffered piece of a
-     * block of values counts with an extra {@link #BUFFERED_OVERHEAD_BYTES}. Above this limit, the learner ends the
-     * session that has waited longest. The limit is larger than the amount that all clients submit while a lost message
-     * waits to be sent again.
+     * The most bytes of out-of-order values that a learner buffers for all sessions together. The learner adds
+     * {@link #BUFFERED_OVERHEAD_BYTES} to the size of each piece of a block of values that it buffers. If the total
+     * exceeds the limit, the learner ends the session that has waited longest. The limit is larger than the amount that
+     * all clients submit while a lost message waits to be sent again.
      */
     public static final int BUFFERED_TOTAL_BYTES_MAX = 64 << 20;
 
     /**
-     * The extra bytes that each buffered piece of a block of values counts against {@link #BUFFERED_TOTAL_BYTES_MAX}.
-     * The number is roughly the piece's overhead in memory.
+     * The approximate overhead in memory of one buffered piece of a block of values, in bytes. It is added to the size
+     * of each piece when a learner checks {@link #BUFFERED_TOTAL_BYTES_MAX}.
      */
     public static final int BUFFERED_OVERHEAD_BYTES = 128;
 

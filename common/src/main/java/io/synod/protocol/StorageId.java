@@ -1,9 +1,9 @@
 package io.synod.protocol;
 
 /**
- * Identifies a store from its creation until it loses its contents. The id is drawn when the store is created. A store
- * in memory is created at each start of its process. A store that has lost its contents gets another id, and that is
- * how its peers notice the loss (rule S10).
+ * Identifies a store from its creation until it loses its contents. The id is drawn when the store is created. An
+ * in-memory store is created anew each time its process starts. A store that has lost its contents gets another id, and
+ * that is how its peers notice the loss (rule S10).
  *
  * @param generation counts the stores that an acceptor has had, from 1. A running learner raises its generation when it
  *     finds that its store has lost part of the log. The generation is 0 only in {@link #UNKNOWN}

@@ -47,9 +47,9 @@ public enum Durability {
     /** Returns when a message may leave, by its type. */
     public static Durability of(Message message) {
         return switch (message) {
-            // These messages state what an acceptor promised, accepted, noted or trimmed, or what a learner has stored.
-            // Receivers rely on that state permanently, so it must survive a crash of the sender. Such a message waits
-            // even if it caused no write itself.
+            // These messages state what an acceptor promised, accepted or trimmed, which storage id it noted, or what a
+            // learner has stored. Receivers rely on that state permanently, so it must survive a crash of the sender.
+            // Such a message waits even if it caused no write itself.
             case PromisePage unused -> AFTER_COMMIT;
             case Accepted unused -> AFTER_COMMIT;
             case FormReply unused -> AFTER_COMMIT;

@@ -26,7 +26,10 @@ public final class Effects {
     private final List<Output> outputs = new ArrayList<>();
     private @Nullable Memberships memberships;
 
-    /** Sends a message at once, or when all earlier writes are durable, as {@link Durability} demands for its type. */
+    /**
+     * Sends a message, either at once or after all earlier writes are durable. {@link Durability} decides which, by the
+     * type of the message.
+     */
     public void send(NodeId to, Message message) {
         (Durability.of(message) == Durability.NOW ? now : afterCommit).add(new Outgoing(to, message));
     }

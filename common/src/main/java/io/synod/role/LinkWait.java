@@ -12,22 +12,22 @@ public final class LinkWait {
     private static final long WAIT_NANOS_MIN = 50_000_000;
 
     /**
-     * The most time that the wait allows for transferring bytes. It is half the usual deadline of a submitted value,
-     * which leaves time to repeat the message.
+     * The wait is extended by at most this much for the transfer of bytes. The limit is half the usual deadline of a
+     * submitted value, which leaves time to repeat the message.
      */
     private static final long TRAVEL_NANOS_MAX = 5_000_000_000L;
 
-    /** When the link was last seen to carry the message. */
+    /** The last time at which the link reported that the message may still be on its way. */
     private long carriedNanos = Long.MIN_VALUE;
 
     /**
-     * Returns when to call this method again. If the message should be repeated now, the result is no later than
-     * {@code nowNanos}.
+     * Returns the time at which to call this method again. If the message should be repeated now, the result is no
+     * later than {@code nowNanos}.
      *
      * @param sentNanos when the message was sent last
      * @param answerNanos how long an answer usually takes, as measured by the role
-     * @param bytes how many bytes to allow transfer time for: the bytes that other nodes must pass on before the answer
-     *     can come, or the bytes that a repeat would send
+     * @param bytes the wait is extended by the time that this many bytes take to transfer. They are either the bytes
+     *     that other nodes must pass on before the answer can come, or the bytes that a repeat would send
      */
     public long dueNanos(LinkState link, long sentNanos, long answerNanos, long bytes, long nowNanos) {
         if (link.carries(sentNanos, nowNanos)) {

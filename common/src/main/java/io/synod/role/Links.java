@@ -5,8 +5,8 @@ import io.synod.protocol.NodeId;
 /**
  * A role's view of its node's links. From protocol level 3 on, a node has a link to each peer. The link carries the
  * messages that contain values, keeps them in order, and resends lost fragments. A link still drops messages when its
- * queue is full, and when its peer is silent or restarts. So roles repeat messages too, but only after the link has
- * stopped carrying them. Use this interface only on the event loop's thread.
+ * queue is full, and when its peer is silent or restarts. So a role repeats messages too, but not while the link is
+ * still trying to deliver them to a peer that answers. Use this interface only on the event loop's thread.
  */
 public interface Links {
 
@@ -23,7 +23,7 @@ public interface Links {
         }
     };
 
-    /** The most bytes in a leader's batch or a client's block that holds several values. */
+    /** The most bytes that a leader's batch or a client's block of values may have, unless it holds only one value. */
     int BATCH_BYTES_MAX = 128 << 10;
 
     /** Returns whether the node sends at a protocol level that has links. */
@@ -36,8 +36,8 @@ public interface Links {
     LinkState to(NodeId peer);
 
     /**
-     * Returns how many bytes a leader's batch or a client's block may have if it holds several values and is sent to
-     * this peer.
+     * Returns the size limit, in bytes, for a leader's batch or a client's block of values that is sent to this peer.
+     * The limit does not apply if the batch or block holds only one value.
      *
      * @param datagramShare how many bytes fit into a single datagram, which is the result if links are not used
      */

@@ -30,9 +30,9 @@ public interface Role {
 
     /**
      * Called at the end of each round (iteration) of the event loop, after the received messages were handled, and
-     * whenever {@link #nextDeadlineNanos} has passed. Here the role fires its timers, and sends in batches the work
-     * that the messages queued. If roles of the same node send each other messages, the node delivers those messages
-     * and calls this method again within the same round.
+     * whenever {@link #nextDeadlineNanos} has passed. Here the role fires its timers. It also takes the work that the
+     * received messages queued, and sends that work in batches. If roles of the same node send each other messages, the
+     * node delivers those messages and calls this method again within the same round.
      */
     void onRound(long nowNanos, Effects effects);
 
@@ -40,15 +40,15 @@ public interface Role {
     long nextDeadlineNanos();
 
     /**
-     * Called once after {@link #onStart}, and whenever the node adopts new memberships. They say which nodes belong to
-     * the cluster, and how large its quorums are.
+     * Called once after {@link #onStart}, and whenever the node adopts new memberships. The memberships say which nodes
+     * belong to the cluster, and how large its quorums are.
      */
     default void onMemberships(Memberships memberships, long nowNanos, Effects effects) {}
 
     /**
      * Called when the store begins to lag too far behind the writes, and again when it has caught up. The call comes at
      * the end of a round of the event loop. While the store lags, a role refuses requests that would cause more writes,
-     * and refuses them before it changes its state (rule L2).
+     * and does so before it changes any of its state (rule L2).
      */
     default void onBacklog(boolean backlogged) {}
 

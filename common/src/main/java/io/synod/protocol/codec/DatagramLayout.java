@@ -12,8 +12,8 @@ final class DatagramLayout {
     static final int FLAGS_NONE = 0;
 
     /**
-     * The flag of a sealed datagram, whose frames are encrypted and which ends with an authentication tag instead of a
-     * CRC.
+     * The flag of a sealed datagram. Such a datagram has encrypted frames, and ends with an authentication tag instead
+     * of a CRC.
      */
     static final int FLAG_SEALED = 1;
 
@@ -39,8 +39,8 @@ final class DatagramLayout {
     static final int CHECK_BYTES = 4;
 
     /**
-     * The room that is reserved at the end of a datagram for the CRC or the authentication tag. It is the size of the
-     * tag, which is the longer of the two, so that the capacity of a datagram is the same with and without sealing.
+     * The room that is reserved at the end of a datagram for the CRC or the authentication tag. The tag is the longer
+     * of the two, and its size is always reserved. So the capacity of a datagram is the same with and without sealing.
      */
     static final int CHECK_BYTES_MAX = DatagramCipher.TAG_BYTES;
 

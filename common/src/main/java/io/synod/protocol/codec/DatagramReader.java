@@ -18,8 +18,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates and decodes datagrams, one at a time. The accessors describe the current datagram until the next one is
- * read. The reader never throws on bad input. Not thread-safe.
+ * Validates and decodes datagrams, one at a time. The accessors describe the datagram that was read last. The reader
+ * never throws on bad input. Not thread-safe.
  */
 public final class DatagramReader {
 
@@ -192,8 +192,8 @@ public final class DatagramReader {
     }
 
     /**
-     * Returns whether the datagram has a protocol level that this node does not speak. Only the parts of such a
-     * datagram that are the same at every level are read.
+     * Returns whether the datagram has a protocol level that this node does not speak. In such a datagram, the reader
+     * reads only the parts that have the same format at every level.
      */
     public boolean isOfOtherLevel() {
         return !levels.speaks(level);

@@ -5,8 +5,8 @@ package io.synod.protocol.codec;
  * first fragment.
  *
  * @param number counts the fragments of the link, from 1; a retransmitted fragment keeps its number
- * @param oldest the lowest fragment number that the sender still retransmits; less than {@link #SPAN_MAX} below
- *     {@code number}
+ * @param oldest the lowest fragment number that the sender still retransmits; {@code number - oldest} is less than
+ *     {@link #SPAN_MAX}
  * @param sending counts the transmissions of the link, including retransmissions, and may wrap around
  * @param urgent whether the receiver is to acknowledge the fragment at once
  * @param messageBytes the length of the message, including its type byte

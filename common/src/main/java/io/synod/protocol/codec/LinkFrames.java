@@ -9,8 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frames of a datagram that belong to the link between its sender and its receiver: fragments, an acknowledgement,
- * and timestamps. An object holds the frames of one datagram until the next datagram is read. Not thread-safe.
+ * The link frames of a datagram: fragments, an acknowledgement, and timestamps. These frames belong to the link between
+ * the datagram's sender and its receiver. An object of this class holds the frames of one datagram until the next
+ * datagram is read. Not thread-safe.
  */
 public final class LinkFrames {
 
@@ -76,8 +77,8 @@ public final class LinkFrames {
     }
 
     /**
-     * The echo of a timestamp that this node sent earlier, or {@link #NO_ECHO}. The peer has added the time for which
-     * it held the timestamp, so that this wait does not count in the round trip.
+     * The echo of a timestamp that this node sent earlier, or {@link #NO_ECHO}. The peer held the timestamp for a while
+     * before echoing it, and added that wait to the timestamp. So the wait does not count in the round trip.
      */
     public int echoMicros() {
         return echoMicros;

@@ -13,14 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reassembles messages from fragments. A fragment is matched to its message by the message's hash and length and by the
  * chunk length. So the fragments of a retransmission fill the gaps of an earlier transmission, even if another node
- * sends them. But a client's fragments are never combined with those of another sender, because a sender that is free
- * to choose its bytes can find two messages with the same 64-bit hash. Not thread-safe.
+ * sends them. But a client's fragments are never combined with those of another sender. A client is free to choose its
+ * bytes, so it could find two messages with the same 64-bit hash. Not thread-safe.
  *
  * <p>The room for incomplete messages is bounded, both in their number and in bytes. An incomplete message counts
  * against the sender of its first fragment. All clients together may use half of the room, and each client a quarter.
- * When a new message does not fit, a message that has received no fragment for a while is dropped, preferably one of
- * the same sender. If there is no such message, the new message is refused. So no sender can block other senders by
- * filling the room. A sender that exceeds its share still gets some of its messages completed.
+ * When a new message does not fit, the reassembler drops an idle message, which is a message that has received no
+ * fragment for a while. It prefers an idle message of the same sender. If no message can be dropped, the new message is
+ * refused. So no sender can block other senders by filling the room. A sender that exceeds its share still gets some of
+ * its messages completed.
  */
 public final class Reassembler {
 
@@ -66,8 +67,8 @@ public final class Reassembler {
 
     /**
      * A message that has received no fragment for this long may be dropped to make room for a new message of the same
-     * sender. This time is shorter than {@link #LIVE_NANOS} because the sender may be repeating the contents under
-     * another hash.
+     * sender. This time is shorter than {@link #LIVE_NANOS} because the new message may repeat the old message's
+     * contents under another hash.
      */
     private static final long OWN_LIVE_NANOS = 50_000_000L;
 

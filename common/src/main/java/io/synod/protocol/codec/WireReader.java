@@ -122,8 +122,9 @@ final class WireReader {
     }
 
     /**
-     * Validates and returns the number of items in a list. If {@code count} is negative or exceeds {@code countMax}, or
-     * the remaining bytes cannot hold that many items of {@code itemBytes} each, rejects the input and returns 0.
+     * Validates and returns the number of items in a list. The count must be between 0 and {@code countMax}, and the
+     * remaining bytes must have room for that many items of {@code itemBytes} each. Otherwise the method rejects the
+     * input and returns 0.
      */
     int requireCount(int count, int countMax, int itemBytes) {
         if (count < 0 || count > countMax || (long) count * itemBytes > remaining()) {

@@ -21,8 +21,8 @@ public final class EntryReader {
     private int leftOutBytes;
 
     /**
-     * How many more bytes of omitted values the remaining envelopes may declare. All envelopes of a batch together may
-     * not declare more bytes than a batch can hold.
+     * How many bytes the remaining envelopes may still declare. Each envelope declares the length of the values that it
+     * leaves out, and the sum of these lengths must not exceed the size of the largest batch.
      */
     private int envelopedBytesLeft = ProtocolLimits.BATCH_BYTES_MAX;
 

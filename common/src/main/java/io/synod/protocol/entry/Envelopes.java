@@ -5,9 +5,10 @@ import io.synod.protocol.Levels;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the envelopes of a batch, which are the batch without the bytes of its values and keys. Each block of values is
- * replaced by an envelope that gives the session, the numbers of the values and their total length. All other entries
- * are unchanged. A client that only appends needs nothing more to learn the outcomes of its values.
+ * Makes the envelopes of a batch. The envelopes are a copy of the batch without the bytes of its values and keys. Each
+ * block of values is replaced by an envelope that gives the session, the numbers of the values and their total length.
+ * All other entries are unchanged. If a client only appends, the envelopes are enough to tell it the outcomes of its
+ * values.
  */
 public final class Envelopes {
 

@@ -16,8 +16,8 @@ public sealed interface LogEntry {
     record Genesis(SessionLimits limits) implements LogEntry {}
 
     /**
-     * Opens a session, whose id is the position of this entry. If a session that is still open has the same nonce, the
-     * entry opens nothing, and the client is given that session.
+     * Opens a session, whose id is the position of this entry. If an open session already has the same nonce, the entry
+     * opens nothing, and the client is given the existing session.
      *
      * @param nonceHigh the high half of the nonce
      * @param nonceLow the low half of the nonce
@@ -94,14 +94,16 @@ public sealed interface LogEntry {
     }
 
     /**
-     * Marks a log that was formed at protocol level 3. The mark follows the genesis entry. Learners otherwise take the
-     * level from membership entries, and a log that begins at level 3 has no such entry for that level.
+     * Marks a log that was formed at protocol level 3. The mark follows the genesis entry. Learners usually take the
+     * level from the membership entry that raised it. A log that begins at level 3 has no such entry, so it needs the
+     * mark.
      */
     record LevelMark() implements LogEntry {}
 
     /**
-     * The time at which the batch was first proposed, by the leader's clock for the log (rule C1). The timestamp is the
-     * last entry of its batch, so that builds which do not know this kind of entry still deliver the same values.
+     * The time at which the batch was first proposed, read from the clock that the leader keeps for the log (rule C1).
+     * The timestamp is the last entry of its batch, so that builds which do not know this kind of entry still deliver
+     * the same values.
      *
      * @param millis milliseconds since 1970
      */

@@ -10,17 +10,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The byte formats that learners must know of the client library's replicated objects. They say which values of the log
- * belong to an object, and how an object's checkpoint is laid out. A checkpoint consists of a format (1 byte), the
- * length of a snapshot (4 bytes) and the snapshot. Later values of the object may follow, each as instance (8 bytes),
- * index (4), time (8), length (4) and contents.
+ * The byte formats of the client library's replicated objects, as far as learners must know them. The formats say which
+ * values of the log belong to an object, and how an object's checkpoint is laid out. A checkpoint consists of a format
+ * (1 byte), the length of a snapshot (4 bytes) and the snapshot. Later values of the object may follow, each as
+ * instance (8 bytes), index (4), time (8), length (4) and contents.
  */
 public final class ObjectLayout {
 
     /** The name prefix of the checkpoints that hold snapshots of objects. */
     public static final String SNAPSHOTS = "synod-object/";
 
-    /** The name prefix of the checkpoints that list the commands that an operator has chosen to skip. */
+    /** The name prefix of the checkpoints that list skipped commands. An operator chooses which commands to skip. */
     public static final String SKIPS = "synod-skips/";
 
     /** The longest name of an object or of a checkpoint, in bytes of UTF-8. */

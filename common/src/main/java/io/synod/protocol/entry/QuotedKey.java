@@ -5,8 +5,8 @@ import io.synod.protocol.Bytes;
 /**
  * Handles idempotency keys that were submitted in quotes. The quoted key {@code "k"} is the same key as {@code k}, so
  * an entry stores the key without its quotes. But a log may already hold values whose stored key includes the quotes.
- * So that learners can match those values too, the entry marks a key that came in quotes with a leading byte of value
- * 1.
+ * Learners must match those values too. So if a key came in quotes, the entry marks the key by putting the byte 0x01 in
+ * front of it.
  */
 public final class QuotedKey {
 

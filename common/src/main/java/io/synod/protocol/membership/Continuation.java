@@ -33,7 +33,7 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
      * Returns the continuation with which a new log takes over a cluster's present log up to {@code instance}.
      *
      * @param log the id of the present log. If that log has delivered nothing yet, the id may be unknown or may name a
-     *     former log. The new log then continues the former log that {@code own} names
+     *     former log. With such an id, the new log continues the former log that {@code own} names
      * @param own the part of a former log that the present log took over; null if there is none
      */
     public static Continuation of(LogId log, long instance, @Nullable Continuation own) {
@@ -58,8 +58,8 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
     }
 
     /**
-     * Returns whether {@code former} has ended, which means that the new log continues it, directly or through other
-     * logs.
+     * Returns whether the new log continues {@code former}, directly or through other logs. If so, {@code former} has
+     * ended.
      */
     public boolean ends(LogId former) {
         return lastOf(former) > 0;

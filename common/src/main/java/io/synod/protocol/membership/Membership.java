@@ -84,9 +84,9 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns whether this membership lets {@code store} vote as the given acceptor (rule M5). Earlier builds let an
-     * acceptor that had lost its store rejoin membership 1 with a storage id of a later generation. So membership 1
-     * also lets such a store vote.
+     * Returns whether this membership lets {@code store} vote as the given acceptor (rule M5). Membership 1 also lets a
+     * store vote if the store has a later generation than the listed store. The reason is that earlier builds let an
+     * acceptor rejoin membership 1 with a new store after it had lost the listed store.
      */
     public boolean names(int acceptor, StorageId store) {
         StorageId member = storageIdOf(acceptor);
@@ -126,9 +126,10 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns this membership with the proposers and learners of a node's own configuration, if it is membership 1 of a
-     * cluster without replicas. When a log is formed, only the acceptors are agreed on. So until members change for the
-     * first time, each node uses the proposers and learners of its own configuration.
+     * Returns a copy whose proposers and learners are those of a node's own configuration. This applies only to
+     * membership 1 of a cluster without replicas; any other membership is returned unchanged. When a log is formed, the
+     * nodes agree only on the acceptors. So until members change for the first time, each node uses the proposers and
+     * learners of its own configuration.
      */
     public Membership withOwn(ClusterLayout own) {
         if (number != 1 || replicas || own.replicas()) {
@@ -173,9 +174,9 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
 
     /**
      * Returns the id of the log that acceptors form with this membership. The id is a hash of the acceptors' ids and
-     * storage ids, the quorum sizes and the level, so acceptors that disagree on any of these cannot form a log
-     * together. Proposers and learners are not part of the hash, because at first each node may be configured with
-     * different proposers and learners.
+     * storage ids, the quorum sizes, the level and the flag {@code replicas}. So acceptors that disagree on any of
+     * these cannot form a log together. Proposers and learners are not part of the hash, because at first each node may
+     * be configured with different proposers and learners.
      */
     public LogId logId() {
         long aboveOldest = (long) level - Levels.OLDEST;

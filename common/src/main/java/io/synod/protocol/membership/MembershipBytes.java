@@ -127,8 +127,9 @@ public final class MembershipBytes {
             Membership read =
                     new Membership(number, level, replicas == 1, new Quorums(acceptors.size(), phase1, phase2),
                             trimQuorum, acceptors, proposers, learners);
-            // Acceptor ids must fit into the int in which nodes keep a set of acceptors. From membership 2 on, nodes
-            // take their proposers and learners from the membership, so it needs at least one of each.
+            // Nodes keep a set of acceptors as the bits of an int, so each acceptor id must have a bit there. From
+            // membership 2 on, nodes take their proposers and learners from the membership. So such a membership needs
+            // at least one proposer and one learner.
             boolean usable = read.layout().acceptors() <= Quorums.ACCEPTORS_MAX
                     && (number <= 1 || !proposers.isEmpty() && !learners.isEmpty());
             return usable ? read : null;

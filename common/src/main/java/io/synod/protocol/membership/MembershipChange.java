@@ -114,8 +114,8 @@ public record MembershipChange(
                 changes |= put(new Member(place.node.id(), StorageId.UNKNOWN, place.address, place.http), learners);
             }
             if (!changes && place.node.type().hosts(RoleType.ACCEPTOR)) {
-                // The acceptor is a member already, with this storage id. It may have lost that store a moment ago, so
-                // the whole change is refused instead of relying on the store.
+                // The acceptor is a member already, with this storage id. The acceptor may have lost that store a
+                // moment ago, so the change must not rely on the store. The whole change is refused.
                 throw new RefusedException(
                         place.node + " is a member, with the store that it was heard with last: nothing would change");
             }

@@ -13,9 +13,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two memberships of a log that are still needed: the newest, and the previous one, which governs the instances
- * below the start of the newest. A node that knows all decisions up to an instance also knows the membership that
- * governs {@link #ALPHA} instances later (Lamport, <em>Paxos Made Simple</em>, section 3).
+ * The two memberships of a log that are still needed: the newest and the previous membership. The previous membership
+ * governs the instances before the newest membership takes effect. A node that knows all decisions up to an instance
+ * also knows the membership that governs {@link #ALPHA} instances later (Lamport, <em>Paxos Made Simple</em>, section
+ * 3).
  *
  * @param logId the log; unknown until the node has learned of one
  * @param continues the former log that this log continues after the loss of a quorum; unknown if there is none
@@ -41,9 +42,9 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns the initial memberships of a newly formed log. If the log continues a former log, the former log's id and
-     * last instance are hashed into the new log's id, and the first membership starts after the last instance that was
-     * taken over.
+     * Returns the initial memberships of a newly formed log. If the log continues a former log, the new log's id is
+     * also hashed from the former log's id and from the last instance that was taken over. The first membership then
+     * starts after that instance.
      */
     public static Memberships formed(Membership first, @Nullable Continuation continuation) {
         if (continuation == null) {
@@ -94,8 +95,8 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns the learners of both memberships, each id once and the present learners first. Removed learners are
-     * included because they still serve their log to learners that catch up (rule M22).
+     * Returns the learners of both memberships. Each id appears once, and the present learners come first. Removed
+     * learners are included because they still serve their log to learners that catch up (rule M22).
      */
     public List<Member> learners() {
         List<Member> learners = new ArrayList<>(newest.learners());
@@ -115,9 +116,9 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns whether this log continues the former log that a node's configuration names, and after the configured
-     * instance. After the second change of members, the memberships no longer record the last instance that was taken
-     * over, so only the former log's id is compared.
+     * Returns whether this log continues a former log in the way that a node's configuration says. Both the former
+     * log's id and the last instance taken over must match. After the second change of members, the memberships no
+     * longer record that instance, so only the former log's id is compared.
      */
     public boolean continuesAs(Continuation configured) {
         if (!continues.isKnown()) {
@@ -153,17 +154,17 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns whether the newest or the previous membership names an acceptor's store. Only an acceptor with such a
-     * store makes promises and answers the questions of linearizable reads (rule M6).
+     * Returns whether the newest or the previous membership names an acceptor's store. An acceptor needs such a store
+     * to make promises and to answer learners during linearizable reads (rule M6).
      */
     public boolean names(int acceptor, StorageId store) {
         return newest.names(acceptor, store) || previous != null && previous.names(acceptor, store);
     }
 
     /**
-     * Returns the instance up to which the log must be decided, judging from these memberships alone. The bound holds
-     * because a leader proposes a change only when all instances below the start of the preceding membership are
-     * trimmed (rule M9).
+     * Returns the instance up to which these memberships alone prove that the log is decided. The proof is rule M9: a
+     * leader proposes the next membership only after all instances below the start of the present membership are
+     * trimmed.
      */
     public long settled() {
         return previous == null ? takenOver() : previousStart - 1;

@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Phase 2b, acceptor to the proposer of the ballot and to learners: the acceptor has accepted a value.
  *
- * @param ballot the ballot at which the acceptor accepted. If the message has a value, that value was accepted at this
- *     ballot
+ * @param ballot the ballot of the acceptor's vote. If the message has a value, that value was accepted at this ballot
  * @param instance the instance
  * @param checksum {@link Bytes#checksum} of the value
  * @param value the value, if the receiver asked this acceptor for values; null if the message is only a vote

@@ -16,7 +16,7 @@ import io.synod.protocol.StorageId;
  * @param leaderSilentMicros the time since the acceptor last heard that leader, in microseconds; {@link Long#MAX_VALUE}
  *     if it has never heard a leader
  * @param trimPoint the instance up to which the acceptor has dropped its votes
- * @param watermark the instance up to which the acceptor has heard that all instances are decided
+ * @param watermark all instances up to this one are decided, as far as the acceptor has heard
  * @param highestAccepted the highest instance that the acceptor has accepted, or its trim point if that is higher
  * @param storedInstances how many accepted instances the acceptor holds
  * @param nearlyFull whether the acceptor needs a trim, because it has used more than three quarters of its storage
@@ -47,8 +47,8 @@ public record AcceptorBeacon(
          */
         REJOINING,
         /**
-         * The acceptor does not vote. It has lost its store (rule S10), or was removed, or belongs to a different log
-         * than the other acceptors, or has a store that failed.
+         * The acceptor does not vote. It may have lost its store (rule S10), or its store may have failed. It may also
+         * have been removed, or belong to a different log than the other acceptors.
          */
         OUT
     }

@@ -8,8 +8,8 @@ package io.synod.protocol.message;
  * incarnation until the token comes back. So a datagram from a former incarnation or from a forged source causes
  * nothing but one small datagram in reply.
  *
- * <p>A leader also sends a challenge as a <em>probe</em>, to find out whether a node runs at an address. A learner
- * answers a probe with a {@link Report} too.
+ * <p>A leader also sends a challenge as a <em>probe</em>, to find out whether a node runs at an address. A learner that
+ * receives a probe returns the token and also sends a {@link Report}.
  *
  * @param token a number that is valid for a few seconds, and only for the challenged incarnation. A client's token is
  *     also bound to the client's address. In a probe, the token identifies the probed address

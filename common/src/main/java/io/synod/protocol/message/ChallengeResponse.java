@@ -17,8 +17,8 @@ public record ChallengeResponse(long token) implements NodeMessage, ProposerMess
 
     /**
      * Returns the response by which a client announces the highest protocol level that it speaks. The level is sent as
-     * a challenge response because a level-2 build ignores a response that it did not ask for, but would reject a new
-     * type of message.
+     * a challenge response because a level-2 build would reject a new type of message. Such a build simply ignores a
+     * response that it did not ask for.
      */
     public static ChallengeResponse ofLevel(int highest) {
         return new ChallengeResponse(LEVEL_PREFIX | highest);

@@ -9,8 +9,8 @@ import io.synod.protocol.StorageId;
  * @param noted the storage id that the sender has noted for the receiver. It is the id in the request, unless the
  *     sender had already noted a different id
  * @param own the sender's own storage id
- * @param logId the log that the sender belongs to. Before the log is formed, this is a log that a learner has named to
- *     the sender, or the log that the sender would form from the noted storage ids. It is {@link LogId#UNKNOWN} until
- *     the sender has noted the storage ids of all acceptors
+ * @param logId the log that the sender belongs to. If the sender belongs to no log yet, this is the log that a learner
+ *     has named to the sender. If no learner has named a log, this is the log that the sender would form. The id of
+ *     that log is {@link LogId#UNKNOWN} until the sender has noted the storage ids of all acceptors
  */
 public record FormReply(StorageId noted, StorageId own, LogId logId) implements AcceptorMessage {}

@@ -8,7 +8,7 @@ import io.synod.protocol.LogId;
  *
  * @param logId the leader's log
  * @param ballot the leader's ballot
- * @param watermark the instance up to which the leader knows that all instances are decided
+ * @param watermark the leader knows that all instances up to this one are decided
  */
 public record Heartbeat(LogId logId, Ballot ballot, long watermark)
         implements AcceptorMessage, LearnerMessage, ProposerMessage {}

@@ -6,9 +6,9 @@ import io.synod.protocol.SessionId;
 /**
  * Learner to client: the answer to {@link LocateKey}.
  *
- * @param instance the instance of the request
- * @param session the session of the request
- * @param number the value number of the request
+ * @param instance the instance that the request named
+ * @param session the session that the request named
+ * @param number the value number that the request named
  * @param deliveredAt the instance in which the key's value was delivered; {@link #NOWHERE} if the key is not remembered
  * @param index the index of the key's value among the values delivered in {@code deliveredAt}, from 0; 0 if the key is
  *     not remembered
@@ -21,8 +21,8 @@ public record KeyLocated(long instance, SessionId session, long number, long del
     public static final long NOWHERE = 0;
 
     /**
-     * The digest in the answer about an atomic append that learners refused, for example because a condition failed.
-     * The answer about a successful append without an idempotency key has {@link Digest#NONE} instead.
+     * The digest in {@code value} if learners refused an atomic append, for example because a condition failed. If an
+     * append without an idempotency key succeeded, {@code value} is {@link Digest#NONE} instead.
      */
     public static final Digest CONFLICT = new Digest(0, 1);
 }

@@ -4,7 +4,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 
 /**
- * Client to learner: which index does this value have among the deliveries of this instance? The learner inside a
+ * Client to learner: which index does this value have among the values delivered in this instance? The learner inside a
  * client cannot know the index if values of other clients precede the value. A learner does not answer if it has not
  * delivered the instance yet, or if it belongs to another log. The client then asks again, or asks another learner.
  *

@@ -16,7 +16,7 @@ import java.util.List;
  * @param entries the accepted batches with their ballots, by rising instance
  * @param trimPoint the acceptor's trim point. Instances at or below it are decided and dropped, and must not be taken
  *     as empty
- * @param watermark the instance up to which the acceptor has heard that all instances are decided
+ * @param watermark all instances up to this one are decided, as far as the acceptor has heard
  * @param logId the log the acceptor belongs to
  * @param storageId the acceptor's own storage id
  * @param storageIds the storage ids that the acceptor knows, including its own, indexed by acceptor id
@@ -33,7 +33,7 @@ public record PromisePage(
         List<StorageId> storageIds)
         implements ProposerMessage {
 
-    /** The value of {@link #through} that says that the acceptor has accepted nothing above the listed entries. */
+    /** The value of {@link #through} if the acceptor has accepted nothing above the listed entries. */
     public static final long NOTHING_ABOVE = Long.MAX_VALUE;
 
     public PromisePage {

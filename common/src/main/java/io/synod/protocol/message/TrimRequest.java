@@ -4,14 +4,14 @@ import io.synod.protocol.LogId;
 import java.util.List;
 
 /**
- * Learner to acceptors: trim the instances up to {@code instance}, but only those that enough learners (the trim
- * quorum) have stored. Only a learner that is allowed to trim sends this request.
+ * Learner to acceptors: trim the instances up to {@code instance}, but trim an instance only if enough learners (the
+ * trim quorum) have stored it. Only a learner that is allowed to trim sends this request.
  *
  * @param logId the log that is to be trimmed
  * @param instance the highest instance to trim; 0 only asks for the acceptor's trim state
  * @param excluded the ids of learners that the acceptor is not to wait for
- * @param goneNanos how long an excluded learner must have been silent. An acceptor that heard the learner more recently
- *     still waits for it
+ * @param goneNanos how long an excluded learner must have been silent. If an acceptor has heard the learner more
+ *     recently, the acceptor still waits for that learner
  */
 public record TrimRequest(LogId logId, long instance, List<Integer> excluded, long goneNanos)
         implements AcceptorMessage {

@@ -10,9 +10,10 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * Seals or opens, with AES-GCM, the datagrams that one incarnation of a sender sends in one epoch. An epoch is a range
- * of 2^23 sequence numbers that share a key. Everything after the header is encrypted. The tag covers the encrypted
- * bytes, the header and the identity of the receiver, so no other node can open the datagram. Not thread-safe.
+ * Seals (encrypts and authenticates) or opens datagrams with AES-GCM. A cipher serves one incarnation of one sender for
+ * one epoch. An epoch is a range of 2^23 sequence numbers that share a key. Everything after the header is encrypted.
+ * The tag covers the encrypted bytes, the header and the identity of the receiver, so no other node can open the
+ * datagram. Not thread-safe.
  *
  * <p>The nonce is the datagram's sequence number. A random 96-bit nonce would not be safe, because two nonces might
  * collide within 2^32 datagrams, which is half a day at 100,000 datagrams a second (NIST SP 800-38D, section 8.3).
@@ -59,8 +60,8 @@ public final class DatagramCipher {
     }
 
     /**
-     * Returns whether this cipher was derived from the given key object, for the epoch of the given sequence number. An
-     * equal key that was read from its file again does not count.
+     * Returns whether this cipher was derived from the given key object, for the epoch of the given sequence number.
+     * Keys are compared by identity, so the result is false for an equal key that was read from its file again.
      */
     @SuppressWarnings("ReferenceEquality") // comparing identity is cheap; a reloaded key only costs one derivation
     public boolean isOf(SealKey sealKey, long sequence) {

@@ -9,9 +9,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives the keys of a sender's incarnation from a {@link SealKey} (HKDF-SHA256, RFC 5869), one key for each epoch,
- * which is a range of 2^23 sequence numbers. The incarnation is an input of the derivation, and each incarnation
- * numbers its datagrams. So no nonce is used twice under one key, even after a restart.
+ * Derives the keys of a sender's incarnation from a {@link SealKey} (HKDF-SHA256, RFC 5869). There is one key for each
+ * epoch. An epoch is a range of 2^23 sequence numbers. The incarnation is an input of the derivation, and each
+ * incarnation numbers its datagrams. So no nonce is used twice under one key, even after a restart.
  *
  * <p>There are two families of keys. The keys for datagrams between the cluster's nodes can be derived only from a
  * cluster key. The keys for datagrams to and from clients can also be derived from the client key. Not thread-safe.
@@ -77,7 +77,7 @@ public final class SenderKeys {
 
     /**
      * Runs the expand step of HKDF. The extract step is not needed, because each secret is random or was expanded from
-     * a random secret (RFC 5869, section 3.3). A key is as long as the hash, so it is just the first block of the
+     * a random secret (RFC 5869, section 3.3). A key is as long as the hash, so the key is just the first block of the
      * expansion (section 2.3).
      */
     private static byte[] expand(Mac hmac, byte[] secret, byte[] info) {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Seals or opens the stream that one node of the cluster sends to another in answer to one request. Each answer has its
- * own key, which is derived from the cluster key, a random salt from each side, and a description of the request and
- * the answer.
+ * own key. That key is derived from three inputs: the cluster key, a random salt from each side, and a description of
+ * the request and the answer.
  *
  * <p>The stream is cut into chunks. Each chunk is sealed with AES-GCM, with the chunk's number as the nonce, and the
  * last chunk is marked as the last. So without the cluster key nobody can read the stream, or change, truncate, replay

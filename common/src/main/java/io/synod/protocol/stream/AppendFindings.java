@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The result of checking the conditions and consumer moves of an append against the whole log. The check covers every
- * value that was delivered before the learner was asked to check.
+ * The result of checking an append against the whole log. A learner checks the append's conditions and its moves, each
+ * of which changes the stored position of a consumer. The check covers every value that was delivered before the
+ * learner was asked to check.
  *
  * @param conditions one finding for each condition, in the order of the conditions
  * @param consumers for each move, the present position of its consumer; {@link Place#NOWHERE} if the consumer does not

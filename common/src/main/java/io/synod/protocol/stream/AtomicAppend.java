@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to append values and to move the stored positions of consumers, provided that its conditions hold. Either
- * all values and moves take effect together in one instance, or none does.
+ * A request to append values and to move the stored positions of consumers. The request takes effect only if its
+ * conditions hold. Either all values and moves take effect together in one instance, or none does.
  *
  * <p>An append is submitted as a single value with a key. That value consists of these parts:
  *
@@ -189,8 +189,8 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
     }
 
     /**
-     * Reads a name. The name must be valid UTF-8, because snapshots store the names of consumers and must get the same
-     * bytes when they encode a name again.
+     * Reads a name. The name must be valid UTF-8, so that encoding it again gives the same bytes. Snapshots rely on
+     * that when they store the names of consumers.
      */
     private static String readName(ByteBuffer in) {
         byte[] bytes = new byte[Byte.toUnsignedInt(in.get())];
