@@ -170,8 +170,8 @@ final class AcceptedBatches {
     }
 
     /**
-     * Returns the used share of the instance limit or of the byte limit, whichever is larger. At 1 the acceptor refuses
-     * new instances.
+     * Returns how full the acceptor is. That is the used share of the instance limit or of the byte limit, whichever
+     * share is larger. At 1 the acceptor refuses new instances.
      */
     double used() {
         double used = Math.max((double) (highest - base()) / instancesMax, (double) pages.bytes() / bytesMax);
@@ -184,7 +184,7 @@ final class AcceptedBatches {
     }
 
     /**
-     * Returns the instance up to which the acceptor must trim to free half of its room. If the disk is low on space or
+     * Returns the instance up to which the acceptor must trim to be at most half full. If the disk is low on space or
      * nearly full, that is the highest instance.
      */
     long halfFullPoint() {
@@ -210,8 +210,8 @@ final class AcceptedBatches {
     }
 
     /**
-     * Stores a batch without checking the limits, which may have been higher when the batch was accepted before a
-     * restart.
+     * Stores a batch without checking the limits. A recovered batch may exceed them, because the limits may have been
+     * higher before the restart.
      */
     private void restore(Accepted accepted) {
         long instance = accepted.instance();
@@ -265,7 +265,8 @@ final class AcceptedBatches {
             if (entry != null) {
                 Accepted answer = !request.values() ? vote(entry) : request.envelopes() ? envelopes(entry) : entry;
                 effects.send(to, answer);
-                // A batch that was read from the store counts in full, even if only the vote is sent.
+                // A batch that was read from the store counts in full towards the byte limit, even if only the vote is
+                // sent.
                 bytesLeft -= isRead ? MessageSize.of(entry) : MessageSize.of(answer);
             }
         }
@@ -286,7 +287,7 @@ final class AcceptedBatches {
                 : new Accepted(accepted.ballot(), accepted.instance(), accepted.checksum(), envelopes, true);
     }
 
-    /** Returns the batch of a stored {@link Accepted}, which always has one. */
+    /** Returns the batch of a stored {@link Accepted}. Every stored {@code Accepted} has a batch. */
     static Bytes batchOf(Accepted accepted) {
         return Objects.requireNonNull(accepted.value());
     }

@@ -95,7 +95,7 @@ public final class AcceptedPages {
     }
 
     /** Drops a batch from memory, unless another batch has replaced it. */
-    @SuppressWarnings("ReferenceEquality") // its replacement may be equal to it
+    @SuppressWarnings("ReferenceEquality") // the replacing batch may be equal to the old batch
     void forget(Accepted accepted) {
         Page page = page(accepted.instance());
         int slot = slot(accepted.instance());
@@ -140,8 +140,8 @@ public final class AcceptedPages {
     }
 
     /**
-     * Returns the lowest trim point that would leave at most {@code bytesMax} bytes stored; 0 if no trim is needed for
-     * that.
+     * Returns the lowest trim point that would leave at most {@code bytesMax} bytes stored. If no trim is needed for
+     * that, the result lies below every stored instance.
      */
     long pointAbove(long bytesMax) {
         long left = bytes;

@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The acceptor of <i>Paxos Made Simple</i>, section 2.2, for a log of instances. One promise covers all instances, and
- * each instance has at most one accepted batch, that of the highest ballot. This class implements rules S1, S3, S5, S9
- * and S10 of {@code docs/protocol.md}. Rule S2 follows from the type of each message (see
+ * each instance keeps only the batch that was accepted at the highest ballot. This class implements rules S1, S3, S5,
+ * S9 and S10 of {@code docs/protocol.md}. Rule S2 follows from the type of each message (see
  * {@link io.synod.role.Durability}).
  *
  * <p>{@link LogFormation} decides whether the acceptor votes. {@link AcceptedBatches} holds the accepted batches, and
@@ -64,8 +64,9 @@ public class Acceptor implements Role {
     private final Peers peers;
     private final AcceptedBatches accepted;
     /**
-     * The highest instance whose accept is durable. No vote has been sent for a higher instance. Answers to read
-     * questions name this instance, even if a higher instance is accepted but not yet durable (rule M11).
+     * The highest instance whose accepted batch is durable. No vote has been sent for a higher instance. When a learner
+     * asks which instance a read must wait for, the answer names this instance, even if a higher instance is accepted
+     * but not yet durable (rule M11).
      */
     private long highestDurable;
     /** The value that {@link #highestDurable} takes when the commit in progress is durable. */
@@ -89,7 +90,7 @@ public class Acceptor implements Role {
 
     /** The memberships that the store remembers; null before a log was formed. */
     private @Nullable Memberships stored;
-    /** The memberships that the node knows; null until the node has passed them to this role. */
+    /** The memberships that this acceptor's node knows; null until the node has passed them to the acceptor. */
     private @Nullable Memberships memberships;
 
     private LongUnaryOperator wallClock = nowNanos -> 0;
@@ -212,8 +213,8 @@ public class Acceptor implements Role {
         if (newMemberships.logId().isKnown() && newMemberships.logId().equals(formation.logId())) {
             if (stored == null || newMemberships.number() > stored.number()) {
                 stored = newMemberships;
-                // Insert the memberships ahead of the write that joins the log. If a crash kept only the write that
-                // joins the log, the restarted acceptor would believe that it had helped to form the log.
+                // Store the memberships before the LogFormed write, by which the acceptor joins the log. If only that
+                // write survived a crash, the restarted acceptor would believe that it had helped to form the log.
                 effects.writes().add(writes, new AcceptorWrite.MembershipsKnown(newMemberships));
             }
             takeOver(newMemberships, effects);
@@ -347,8 +348,8 @@ public class Acceptor implements Role {
         }
         Accepted old = accepted.get(instance);
         if (old != null && old.ballot().equals(ballot)) {
-            // A repeated accept is answered only to the proposer. Learners were sent the vote the first time, and ask
-            // for it again if it was lost.
+            // The answer to a repeated accept goes only to the proposer. Learners were sent the vote the first time,
+            // and ask for it again if it was lost.
             if (AcceptedBatches.batchOf(old).equals(accept.value())) {
                 effects.send(proposer, AcceptedBatches.vote(old));
             } else {
@@ -389,7 +390,8 @@ public class Acceptor implements Role {
     // Leaders
 
     private void onHeartbeat(Heartbeat heartbeat, long nowNanos) {
-        // A leader below the promised ballot no longer leads, or will soon find out, so its heartbeat does not count.
+        // A leader whose ballot is below the promise has been preempted, even if it does not know so yet. So its
+        // heartbeat does not count.
         if (!heartbeat.ballot().isBelow(promised)) {
             leader.heardFrom(heartbeat.ballot(), nowNanos);
         }
@@ -475,7 +477,7 @@ public class Acceptor implements Role {
         boolean isVoting = formation.status() == Status.VOTING;
         if (isVoting && request.logId().isKnown() && !request.logId().equals(formation.logId())) {
             // A learner of another log is told this log's id, but gets no votes. An Accepted does not name its log, so
-            // the learner would take the votes for those of its own log.
+            // the learner would mistake these votes for votes in its own log.
             counters.foreign++;
             confirm(from.node(), false, effects);
         } else if (!registrations.register(from, request.logId(), request.values(),
@@ -553,8 +555,8 @@ public class Acceptor implements Role {
     // Commands and queries of the service
 
     /**
-     * Tells an acceptor that does not vote, because it lost its store, to rejoin the cluster. The call changes nothing
-     * if the acceptor is already rejoining.
+     * Tells the acceptor to rejoin the cluster. This is meant for an acceptor that lost its store and so does not vote.
+     * The call changes nothing if the acceptor is already rejoining.
      *
      * @return the reason why the acceptor cannot rejoin; null if it rejoins
      */
@@ -567,7 +569,8 @@ public class Acceptor implements Role {
     /**
      * Records whether the service finds the disk nearly full.
      *
-     * @param nearlyFull if true, the acceptor refuses new instances as overload until this method is called with false
+     * @param nearlyFull if true, the acceptor refuses new instances as it does when it is overloaded, until this method
+     *     is called with false
      */
     public void diskNearlyFull(boolean nearlyFull) {
         accepted.diskNearlyFull(nearlyFull);
@@ -576,7 +579,8 @@ public class Acceptor implements Role {
     /**
      * Records whether the disk will soon be nearly full.
      *
-     * @param low if true, the acceptor trims with the smaller trim quorum until this method is called with false
+     * @param low if true, the acceptor trims an instance as soon as {@link AcceptorSettings#trimMin} learners hold it
+     *     and a learner has asked for the trim. This lasts until the method is called with false
      */
     public void diskLow(boolean low) {
         accepted.diskLow(low);

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows a sequence of an acceptor's writes, and tracks the state that may only rise or be set once, such as the
- * promise and the log id. A write that no correct acceptor can have made, such as a lower promise, is refused with an
- * exception. Not thread-safe.
+ * promise and the log id. This class throws on any write that a correct acceptor could not have made, such as a lower
+ * promise. Not thread-safe.
  */
 public final class AcceptorProgress {
 

@@ -10,17 +10,17 @@ import io.synod.protocol.message.PromisePage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decisions on which the safety of an acceptor depends. Each decision is a method, so that a test can override it
- * with a wrong one.
+ * The decisions on which the safety of an acceptor depends. Each decision is a method, so that a test can override the
+ * method and break the rule on purpose.
  */
 class AcceptorRules {
 
-    /** Returns whether a ballot may be promised: only a strictly higher one, or the same one again (rule S1). */
+    /** Returns whether a ballot may be promised. It must be above the promised ballot, or equal to it (rule S1). */
     boolean mayPromise(Ballot ballot, Ballot promised) {
         return ballot.isAbove(promised) || ballot.equals(promised);
     }
 
-    /** Returns whether a batch may be accepted at a ballot: never below the promise (rule S3). */
+    /** Returns whether a batch may be accepted at a ballot. The ballot must not be below the promise (rule S3). */
     boolean mayAccept(Ballot ballot, Ballot promised) {
         return !ballot.isBelow(promised);
     }
@@ -84,9 +84,9 @@ class AcceptorRules {
     }
 
     /**
-     * Returns how many learners must hold an instance that former members decided before it is trimmed. The acceptor
-     * does not wait for silent learners, because the next change of members cannot begin until this trim is done. The
-     * result is never below the smaller trim quorum {@code min} (rules S9, M22).
+     * Returns how many learners must hold an instance before it is trimmed, if former members decided that instance.
+     * The acceptor does not wait for silent learners, because the next change of members cannot begin until this trim
+     * is done. The result is never below the smaller trim quorum {@code min} (rules S9, M22).
      *
      * @param heard how many learners were heard within the duration of a registration's lease
      */
@@ -95,8 +95,8 @@ class AcceptorRules {
     }
 
     /**
-     * Returns whether a learner is left out of the trim quorum: only if it has been silent for {@code goneNanos}
-     * (rule S9).
+     * Returns whether trimming may stop waiting for a learner. That is allowed only if the learner has been silent for
+     * {@code goneNanos} (rule S9).
      */
     boolean mayExclude(long silentNanos, long goneNanos) {
         return silentNanos >= goneNanos;

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param datagramBytesMax the size of the largest datagram, header included; each page of a promise is cut to this size
  * @param promisePagesMax the most pages that are sent in answer to one prepare
  * @param resendInstancesMax how many instances one resend request covers, at most
- * @param replyBytesMax after how many bytes the answer to one prepare or resend request ends; the message that crosses
- *     this limit is still sent whole
+ * @param replyBytesMax the byte limit of the answer to one prepare or resend request; the message that crosses this
+ *     limit is still sent whole
  * @param storedInstancesMax how many instances above the trim point the acceptor accepts
  * @param storedBytesMax how many bytes the acceptor stores before it refuses new instances
  * @param cachedBytesMax how many bytes of the newest batches stay in memory if a store has them too

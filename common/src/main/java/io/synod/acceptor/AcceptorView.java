@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
  * @param highestInstance the highest instance in which it has accepted a batch
  * @param storedInstances how many instances it stores
  * @param storedBytes how many bytes the stored instances take
- * @param used the share of its storage limits that is used, from 0 to 1; at 1 it refuses new instances
+ * @param used how full the acceptor is, as a share of its storage limits; at 1 or more it refuses new instances
  * @param diskNearlyFull whether it refuses new instances since its disk is nearly full
  * @param rejoin its progress in becoming a member
- * @param removed the message that its store was removed from the members; null if the store is a member, or never was a
- *     member
+ * @param removed a text that says that the acceptor's store was removed from the members; null if the store is a
+ *     member, or never was a member
  * @param registered the registered learners and clients
  * @param counters its event counters
  */

@@ -12,7 +12,9 @@ import java.util.TreeMap;
  */
 final class BatchMemory {
 
-    /** How many bytes are read at once. A node that asks for one instance usually asks for the next ones too. */
+    /**
+     * How many bytes are read at once. A node that asks for an instance usually asks for the following instances too.
+     */
     private static final int READ_BYTES = 64 << 10;
 
     /**
@@ -36,7 +38,7 @@ final class BatchMemory {
     /** How many batches have been removed from {@link #newest}. */
     private long gone;
 
-    /** The batches of the last read from the store, except those that are in memory anyway. */
+    /** The batches that the last read from the store returned, except the batches that were already in memory. */
     private final TreeMap<Long, Accepted> readLast = new TreeMap<>();
 
     private long roundBytesLeft = ROUND_BYTES_MAX;

@@ -31,8 +31,8 @@ final class LearnerReports {
     }
 
     /**
-     * Switches to a new set of learners. The report of a learner that was removed, or whose id now belongs to another
-     * process, is forgotten (rule M21).
+     * Switches to a new set of learners. A learner's report is forgotten if the learner was removed, or if its id now
+     * belongs to another process (rule M21).
      *
      * @param stay the learners that the change of members left unchanged
      */
@@ -117,9 +117,9 @@ final class LearnerReports {
     }
 
     /**
-     * The ids of the learners that do not hold the log up to {@code instance}, by rising id. A learner that has not
-     * reported since its own start, or since this acceptor's start, is listed only after it has been silent for
-     * {@code silentNanosMin}.
+     * The ids of the learners that do not hold the log up to {@code instance}, by rising id. A learner may not have
+     * reported yet, because the learner or this acceptor has just started. Such a learner is listed only after it has
+     * been silent for {@code silentNanosMin}.
      */
     List<Integer> below(long instance, long nowNanos, long silentNanosMin) {
         List<Integer> ids = new ArrayList<>();

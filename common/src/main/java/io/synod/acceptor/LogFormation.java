@@ -31,11 +31,12 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>(start)</td><td>OUT</td><td>the store belongs to a former log, which the configured log continues</td></tr>
  * <tr><td>(start)</td><td>FORMING</td><td>otherwise</td></tr>
  * <tr><td>FORMING</td><td>VOTING</td><td>every other acceptor has noted this acceptor's storage id and would form the
- *     same log, and has said so from the store that is noted here</td></tr>
+ *     same log. An acceptor's reply counts only if it comes from the store that this acceptor noted for it</td></tr>
  * <tr><td>FORMING</td><td>OUT</td><td>another acceptor knows this acceptor by a different storage id, or names a
  *     different log</td></tr>
- * <tr><td>VOTING</td><td>OUT</td><td>most learners have delivered in another log, and none is known to have delivered
- *     in this log; or neither of the newest two memberships includes the acceptor's store</td></tr>
+ * <tr><td>VOTING</td><td>OUT</td><td>a majority of the learners have delivered instances of another log, and no
+ *     learner is known to have delivered instances of this log</td></tr>
+ * <tr><td>VOTING</td><td>OUT</td><td>neither of the newest two memberships includes the acceptor's store</td></tr>
  * <tr><td>FORMING, VOTING, REJOINING</td><td>OUT</td><td>the store failed</td></tr>
  * <tr><td>(start), OUT</td><td>REJOINING</td><td>the acceptor has lost its store, and was told to rejoin</td></tr>
  * <tr><td>FORMING, OUT, REJOINING</td><td>VOTING</td><td>the acceptor has voted in no log, and the members include its
@@ -69,15 +70,18 @@ final class LogFormation {
     private final StorageId own;
     /** Whether the store must not be relied on, because it has failed or belongs to a log that has ended. */
     private boolean storageFailed;
-    /** The learners that have delivered in a log that this acceptor does not vote in. */
+    /** The learners that have delivered instances of a log other than the log that this acceptor votes in. */
     private final BitSet learnersElsewhere = new BitSet();
-    /** Whether a learner is known to have delivered in the log that this acceptor votes in. */
+    /** Whether any learner is known to have delivered instances of the log that this acceptor votes in. */
     private boolean deliveredHere;
     private boolean outForLearners;
 
     private Status status = Status.FORMING;
     private LogId logId = LogId.UNKNOWN;
-    /** The log in which a learner has delivered, if a learner named such a log while this acceptor was forming. */
+    /**
+     * The log whose instances a learner says it has delivered. It is recorded only while this acceptor is still forming
+     * a log.
+     */
     private LogId deliveredLog = LogId.UNKNOWN;
     private String deliveredBy = "";
     private String reason = "";
@@ -154,7 +158,8 @@ final class LogFormation {
     /**
      * Sends a {@link Form} to each other acceptor that does not agree on the log yet. {@code nodes} has the nodes of
      * all acceptors, by id. An acceptor that lost its store keeps sending until it is told the memberships. The
-     * memberships may already include its new store, but it believes that only when another acceptor says so.
+     * memberships may already include the acceptor's new store. But the acceptor relies on that only when another
+     * acceptor says so.
      */
     void ask(List<NodeId> nodes, Effects effects) {
         if (status != Status.FORMING && !(isReplaceable() && told == null)) {
@@ -193,9 +198,10 @@ final class LogFormation {
     }
 
     /**
-     * Records that a configured learner has delivered in a log. If only a minority of the learners have delivered in
-     * another log, those learners have the wrong stores and must refuse to run. If a majority have, then all acceptors
-     * lost that other log and formed a new log afterwards, so this acceptor stops voting.
+     * Records that a configured learner has delivered instances of a log, which need not be this acceptor's log. If
+     * only a minority of the learners name another log, those learners have the wrong stores and must refuse to run. If
+     * a majority name another log, then all acceptors lost that log and formed a new log afterwards. This acceptor then
+     * stops voting, unless a learner is known to have delivered instances of the acceptor's own log.
      */
     void onDelivered(int learnerId, LogId log) {
         if (continuation != null && continuation.ends(log)) {
@@ -312,7 +318,7 @@ final class LogFormation {
         } else if (memberships.number() > 1 && memberships.logId().equals(logId)) {
             leaveUnlessNamed(memberships);
         }
-        // If the members of this log have changed, learners must have delivered in it.
+        // If the members of this log have changed, learners must have delivered instances of this log.
         deliveredHere |= memberships.number() > 1 && memberships.logId().equals(logId);
     }
 
@@ -344,8 +350,8 @@ final class LogFormation {
     }
 
     /**
-     * Returns the message that the store was removed from the members; null if the store is a member, or never was a
-     * member.
+     * Returns a text that says that the store was removed from the members; null if the store is a member, or never was
+     * a member.
      */
     @Nullable
     String removed() {

@@ -10,6 +10,9 @@ public enum RejoinRemedy {
     ADD,
     /** Stop the acceptor, empty its directory, start it again, and then tell it to rejoin. */
     EMPTY_AND_REJOIN,
-    /** Recover the cluster. Every decision needs all acceptors, so no change of members can replace the lost store. */
+    /**
+     * Recover the cluster with {@code synod recover}. The phase-2 quorum consists of all acceptors, so no change of
+     * members can be decided to replace the lost store.
+     */
     NEW_CLUSTER
 }

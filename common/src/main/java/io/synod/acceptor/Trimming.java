@@ -14,9 +14,9 @@ import io.synod.role.Sender;
 import java.util.List;
 
 /**
- * Drops the instances that learners ask to trim, as far as the trim quorum of learners holds them durably. If the
- * acceptor is nearly full, or members have changed, a smaller quorum is enough, so that learners that are down or slow
- * cannot stop the cluster (rule S9).
+ * Drops the instances that learners ask to trim. An instance is dropped only if enough learners (the <i>trim
+ * quorum</i>) hold it durably. A smaller quorum is enough if the acceptor is nearly full, or if members have changed.
+ * So learners that are down or slow cannot stop the cluster (rule S9).
  */
 final class Trimming {
 
@@ -102,8 +102,8 @@ final class Trimming {
     }
 
     /**
-     * While the acceptor is nearly full, tries to trim in every round of the event loop. The acceptor could be full
-     * before the next report of a learner arrives.
+     * While the acceptor is nearly full, tries to trim in every round of the event loop. Waiting for a learner's next
+     * report would be too slow, because the acceptor could be full by then.
      */
     void onRound(long nowNanos, Effects effects) {
         if (accepted.isNearlyFull() && formation.status() == Status.VOTING) {

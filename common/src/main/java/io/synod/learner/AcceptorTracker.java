@@ -15,7 +15,8 @@ import java.util.random.RandomGenerator;
  * Tracks what a learner knows of each acceptor, and makes sure that the acceptors keep sending votes and batches. The
  * learner registers at each acceptor, renews the registration before its lease ends, and deregisters when it stops. The
  * learner asks only one acceptor, the <i>source</i>, for batches, and chooses another source if that acceptor is silent
- * while others are heard. An acceptor's votes count only if the acceptor has named this learner's log since it started.
+ * while others are heard. An acceptor's votes count only if the acceptor has said, since its own start, that it belongs
+ * to this learner's log.
  */
 final class AcceptorTracker {
 
@@ -48,11 +49,12 @@ final class AcceptorTracker {
 
     private LogId logId;
     private int source;
-    /** The highest watermark that heartbeats of this learner's log named. */
+    /** The highest watermark in the heartbeats that leaders of this learner's log have sent. */
     private long heartbeatWatermark;
     /**
-     * The highest trim point reported by acceptors outside the membership that decides the next instance. It is needed
-     * because a learner that is behind may no longer hear the acceptors that decided its next instance.
+     * The highest trim point reported by acceptors outside the membership that decides the next instance. A learner
+     * that is behind may no longer hear the acceptors of that membership. It then learns only from the other acceptors
+     * that its next instance is trimmed.
      */
     private long trimmedElsewhere;
     private long votedNanos;
@@ -119,12 +121,12 @@ final class AcceptorTracker {
         return envelopes;
     }
 
-    /** The highest watermark that heartbeats or the acceptors of this learner's log have named. */
+    /** The highest watermark that a leader or an acceptor of this learner's log has reported. */
     long watermark() {
         return Math.max(heartbeatWatermark, present());
     }
 
-    /** The highest watermark that acceptors of this learner's log named. */
+    /** The highest watermark that an acceptor of this learner's log has reported. */
     long present() {
         long highest = 0;
         for (int acceptor = 0; acceptor < states.length; acceptor++) {
@@ -157,8 +159,8 @@ final class AcceptorTracker {
     }
 
     /**
-     * Records an acceptor's trim point, which refers to the log that the acceptor named last. The trim point of another
-     * log is kept, but counts only if this learner joins that log.
+     * Records an acceptor's trim point. The trim point belongs to the log whose id the acceptor sent last. If that is
+     * not this learner's log, the trim point is kept, but counts only if this learner later joins that log.
      */
     void onTrimPoint(int acceptor, long named) {
         State state = states[acceptor];
@@ -244,12 +246,15 @@ final class AcceptorTracker {
         }
     }
 
-    /** Returns whether an acceptor has named this learner's log since the acceptor started. */
+    /** Returns whether an acceptor has said, since its own start, that it belongs to this learner's log. */
     boolean isOfLog(int acceptor) {
         return logId.isKnown() && states[acceptor].logId.equals(logId);
     }
 
-    /** Returns whether so many acceptors belong to one other log that this learner's log has no phase-2 quorum left. */
+    /**
+     * Returns whether the acceptors belong to another log. That is so if many acceptors name the same other log, and
+     * the remaining acceptors cannot form a phase-2 quorum.
+     */
     boolean isOtherLog() {
         return otherLog().isKnown();
     }
@@ -295,8 +300,8 @@ final class AcceptorTracker {
     }
 
     /**
-     * Returns whether an acceptor may have an instance: as far as is known, it has neither trimmed the instance nor
-     * lost its store.
+     * Returns whether an acceptor may still hold an instance. That is so if, as far as the learner knows, the acceptor
+     * has neither trimmed the instance nor lost its store.
      */
     boolean mayHave(int acceptor, long instance) {
         return isMember(acceptor) && trimPoint(acceptor) < instance && !states[acceptor].out;
@@ -351,8 +356,8 @@ final class AcceptorTracker {
     }
 
     /**
-     * Tells all acceptors that this learner has delivered in a log other than theirs. This is the learner's last
-     * registration.
+     * Tells all acceptors that this learner has delivered instances of a log other than theirs. The message is a
+     * registration, and the learner sends no further registration after it.
      */
     void tellOtherLog(long delivered, Effects effects) {
         effects.send(settings.layout().acceptorNodes(), new RegisterLearner(logId, delivered, false));

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class AppendVerdicts {
 
     /**
-     * The most verdicts that are remembered. The number is enough because a client asks within a round trip, and has at
-     * most 4,096 questions open.
+     * The most verdicts that are remembered. This limit is high enough, because a client asks for a verdict within a
+     * round trip of the delivery, and has at most 4,096 questions open.
      */
     private static final int VERDICTS_MAX = 1 << 15;
 

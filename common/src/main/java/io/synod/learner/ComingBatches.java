@@ -12,14 +12,14 @@ import io.synod.role.Links;
 final class ComingBatches {
 
     /**
-     * The extra wait for each byte of a batch, which corresponds to 80 Mbit/s. The acceptor that sends batches to this
-     * learner may receive a batch that much later than the quorum does.
+     * The extra wait for each byte of a batch; it is the time that a byte takes at 80 Mbit/s. The wait is needed
+     * because the acceptor that sends batches to this learner may receive a batch later than the quorum does.
      */
     private static final long LAG_NANOS_PER_BYTE = 100;
 
     /**
-     * A fixed extra wait. The acceptor that sends batches may lag behind the quorum by the time of a disk sync and of a
-     * wait for a processor.
+     * A fixed extra wait. The acceptor that sends batches may lag behind the quorum, because it may have to wait for a
+     * disk sync and for a processor.
      */
     private static final long LAG_NANOS = 20_000_000;
 

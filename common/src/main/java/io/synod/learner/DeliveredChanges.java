@@ -26,8 +26,8 @@ final class DeliveredChanges {
 
     /**
      * Applies the collected changes to the known memberships and returns the result. Changes that the result includes
-     * are forgotten. A change that was decided before the newest membership took effect is skipped, because such a
-     * change is void, or belongs to a former log that this log continues (rule M9).
+     * are forgotten. A change is skipped if it was decided before the newest membership took effect. Such a change is
+     * either void (it never takes effect), or belongs to a former log that this log continues (rule M9).
      */
     Memberships addTo(Memberships known) {
         Memberships all = known;
@@ -44,9 +44,9 @@ final class DeliveredChanges {
     }
 
     /**
-     * Returns the instance up to which other nodes may be told that the log is decided. That instance lies before any
-     * change that this node has not adopted yet, because the other nodes might otherwise never look for that change
-     * (rule M3).
+     * Returns the highest instance that this node may report to other nodes as decided. The result lies before any
+     * change of members that this node has not adopted yet. If this node reported a later instance, the other nodes
+     * might never look for that change (rule M3).
      */
     long tellable(long position) {
         Change next = changes.peekFirst();
@@ -55,8 +55,8 @@ final class DeliveredChanges {
 
     /**
      * Whether a snapshot may be taken after an instance. No snapshot is allowed until the newest change of members
-     * takes effect. Before that, this learner may be the only node that remembers the change, so after a restart it
-     * must find the change in the log that it replays from the last snapshot on.
+     * takes effect. Until then, this learner may be the only node that remembers the change. A restart replays only the
+     * log after the last snapshot, so the change must stay in that part of the log.
      */
     boolean allowSnapshot(long instance) {
         return instance >= start;

@@ -19,8 +19,8 @@ final class DeliveredPlaces {
     static final int NOT_YET = -2;
 
     /**
-     * How many instances are remembered; a power of two. They cover some seconds of deliveries, which is enough because
-     * a client asks within a round trip.
+     * How many instances are remembered; a power of two. These instances cover some seconds of deliveries. That is
+     * enough, because a client asks for an index within a round trip of the delivery.
      */
     private static final int INSTANCES = 4_096;
 

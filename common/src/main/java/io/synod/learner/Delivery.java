@@ -35,7 +35,7 @@ final class Delivery {
 
     /**
      * @param recovered what the learner's store remembers
-     * @param reports is notified of each delivered instance; {@code trim} is notified too
+     * @param reports is notified of each delivered instance, as is {@code trim}
      */
     Delivery(LearnerSettings settings, LearnerRecovery recovered, Reports reports, TrimRequester trim,
             LearnerRules rules) {
@@ -102,8 +102,8 @@ final class Delivery {
     }
 
     /**
-     * Returns a deadline that is due at once while a snapshot is in progress, so that the next slice is written without
-     * a pause.
+     * Returns the time at which to write the next slice of a snapshot. While a snapshot is in progress, that time is
+     * always due, so the slices are written without a pause.
      */
     long nextDeadlineNanos() {
         return nextSliceNanos;

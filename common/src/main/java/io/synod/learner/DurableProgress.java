@@ -33,7 +33,7 @@ final class DurableProgress {
     }
 
     /**
-     * Begins after a position up to which the log is durable.
+     * Starts tracking after the instance {@code position}. The log is already durable up to that instance.
      *
      * @param instances how many of the durable instances come after the newest snapshot
      * @param bytes how many bytes those instances have

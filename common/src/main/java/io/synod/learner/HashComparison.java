@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares this learner's rolling hashes with those that other learners report (rule S13). A learner that differs from
- * a majority of the configured learners is wrong, and stops. If no majority agrees, because there are few learners or
- * some are silent, all learners that differ stop. They stop at once if every learner has reported its hash, and
- * otherwise after the missing learners have had time to report.
+ * a majority of the configured learners is wrong, and stops. If there are few learners or some are silent, it can
+ * happen that no hash has a majority. In that case every learner that sees a different hash stops. It stops at once if
+ * all learners have reported their hashes. Otherwise it first gives the missing learners time to report.
  */
 final class HashComparison {
 

@@ -65,7 +65,10 @@ public final class Learner implements Role {
     private final RandomGenerator random;
     private final LearnerRules rules;
     private @Nullable Memberships memberships;
-    /** The membership that decides the next instance. Only its acceptors are asked, and only their votes count. */
+    /**
+     * The membership that decides the next instance. The learner asks only the acceptors of this membership, and counts
+     * only their votes.
+     */
     private @Nullable Membership members;
     private ClusterLayout layout;
     private Links links = Links.NONE;
@@ -142,8 +145,9 @@ public final class Learner implements Role {
     }
 
     /**
-     * Announces when this learner stops or starts being a member. A learner that is not a member delivers as long as
-     * acceptors serve it, and still serves its peers. But readers must not assume that its log is complete (rule M24).
+     * Outputs a notice if this learner has stopped or started being a member. A learner that is not a member delivers
+     * as long as acceptors serve it, and still serves its peers. But readers must not assume that its log is complete
+     * (rule M24).
      */
     private void noteWhetherMember(Memberships known, Effects effects) {
         String why = known.leaveOut(settings.layout().learner(settings.id()))
@@ -261,16 +265,17 @@ public final class Learner implements Role {
     }
 
     /**
-     * Returns why the stored log may be wrong, as an earlier run recorded it; null if no run found a problem. A learner
-     * with such a log delivers nothing.
+     * Returns why the stored log may be wrong; null if no earlier run of this learner recorded a problem. A learner
+     * whose log may be wrong delivers nothing.
      */
     public @Nullable SuspectLog suspectLog() {
         return suspectLog;
     }
 
     /**
-     * Makes the learner inside a client follow the session that an opening entry with this nonce will open. Call this
-     * after the learner has started and before the entry is sent. {@link SessionOpened} then names the session.
+     * Makes the learner inside a client follow a session that is about to be opened. The nonce identifies the log entry
+     * that will open the session. Call this after the learner has started and before that entry is sent.
+     * {@link SessionOpened} then names the session.
      */
     public void expectNonce(long nonceHigh, long nonceLow) {
         delivery.state().sessions().expectNonce(nonceHigh, nonceLow);
@@ -350,7 +355,8 @@ public final class Learner implements Role {
     }
 
     /**
-     * Delivers consecutive batches that a peer supplied, as far as they continue this learner's log and there is room.
+     * Delivers consecutive batches that a peer supplied. A batch is delivered only if it belongs to this learner's next
+     * instance and the learner has room for it.
      *
      * @param first the instance of the first batch
      * @return how far this learner is now
@@ -390,9 +396,9 @@ public final class Learner implements Role {
     }
 
     /**
-     * Starts a read that must see everything delivered anywhere before now. A {@link ReadPoint} follows when this
-     * learner has delivered all of that. No {@code ReadPoint} follows if the learner stops first, or too few acceptors
-     * answer.
+     * Starts a read that must see every instance that any learner has delivered before this call. A {@link ReadPoint}
+     * follows when this learner has delivered all those instances. No {@code ReadPoint} follows if the learner stops
+     * first, or too few acceptors answer.
      *
      * @return the question number that the {@link ReadPoint} for this read will carry
      */
@@ -605,7 +611,10 @@ public final class Learner implements Role {
         }
     }
 
-    /** Resets memberships that belong to another log, so that the node is told the memberships of its new log. */
+    /**
+     * Resets the node's memberships if they belong to a log other than the learner's present log. Other nodes then tell
+     * this node the memberships of the present log.
+     */
     private void leaveOtherLog(Effects effects) {
         if (memberships != null && !memberships.logId().equals(logId())) {
             effects.adopt(memberships.ofOtherLog(logId()));

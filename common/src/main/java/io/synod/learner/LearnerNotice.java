@@ -28,7 +28,7 @@ public sealed interface LearnerNotice extends LearnerOutput {
      * A gap is closed: the instances that the learner had to request from the acceptors are now delivered.
      *
      * @param first the first instance of the gap
-     * @param last the last instance known to be decided when the gap closed
+     * @param last the highest instance that was known to be decided when the learner last asked for the gap
      * @param nanos how long delivery waited for the missing instances, in nanoseconds
      */
     record GapRepaired(long first, long last, long nanos) implements LearnerNotice {}

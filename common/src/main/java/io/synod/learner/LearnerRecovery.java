@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param snapshot the newest snapshot; null if there is none yet, and then {@code since} begins at instance 1
  * @param since the decided batches of the instances after the snapshot, in order; iterated only once
  * @param damage the part of the store that an earlier run could not read; null if there is none
- * @param suspectLog why the stored log may be wrong, as an earlier run recorded it; null if no run found a problem
+ * @param suspectLog why the stored log may be wrong; null if no earlier run of the learner recorded a problem
  */
 public record LearnerRecovery(
         StorageId storageId, LogId logId, @Nullable LearnerSnapshot snapshot, Iterable<Bytes> since,

@@ -32,8 +32,8 @@ class LearnerRules {
 
     /**
      * Returns whether a batch that was accepted at the ballot {@code accepted} is certainly the decided batch. That is
-     * so if {@code accepted} is at or above {@code decided}, because no ballot from the deciding ballot on proposes
-     * another batch (Paxos Made Simple, 2.2, P2b).
+     * so if {@code accepted} is at or above the deciding ballot {@code decided}, because all such ballots propose the
+     * same batch (Paxos Made Simple, 2.2, P2b).
      */
     boolean isDecidedBatch(Ballot accepted, Ballot decided) {
         return !accepted.isBelow(decided);
@@ -49,14 +49,14 @@ class LearnerRules {
         return next;
     }
 
-    /** Returns whether a block must wait for values with lower numbers (rule S8). */
+    /** Returns whether a block of a session's values must wait for values with lower numbers (rule S8). */
     boolean waits(long firstNumber, long next) {
         return firstNumber > next;
     }
 
     /**
-     * Returns whether a value is delivered even if a value was already delivered under the same idempotency key. The
-     * answer is always no (rule S8).
+     * Returns whether a second value may be delivered under an idempotency key that was already used. The answer is
+     * always no (rule S8).
      */
     boolean deliversKeyAgain() {
         return false;
@@ -115,8 +115,8 @@ class LearnerRules {
     }
 
     /**
-     * Returns the number of the question to the acceptors that serves a read which begins now. The read needs the next
-     * question, because the answers to the question in progress may be older than the read (rule M12).
+     * Returns the number of the read question that a new read must wait for. That is always the next question to the
+     * acceptors, because the answers to the question in progress may be older than the read (rule M12).
      *
      * @param newest the number of the newest question that was sent
      */
@@ -149,15 +149,15 @@ class LearnerRules {
     }
 
     /**
-     * Returns the new floor after the stream table has forgotten a stream whose last value is at {@code dropped}. The
-     * floor is the highest position at which a forgotten stream may have a value, so it rises to {@code dropped}
-     * (rule T5).
+     * Returns the stream table's new floor after the table has forgotten a stream. The floor is the highest position at
+     * which a forgotten stream may have a value. So the floor rises to {@code dropped}, the position of that stream's
+     * last value (rule T5).
      */
     Place floorAfter(Place floor, Place dropped) {
         return dropped;
     }
 
-    /** Returns the stream table's floor that a learner restores from a snapshot, which is unchanged (rule T11). */
+    /** Returns the floor of a stream table that is restored from a snapshot. The floor stays unchanged (rule T11). */
     Place restoredFloor(Place floor) {
         return floor;
     }
@@ -171,8 +171,8 @@ class LearnerRules {
     }
 
     /**
-     * Returns whether an append's conditions are checked at once if the append is decided before earlier values of its
-     * session. The answer is always no, because those earlier values may change the append's streams (rule T1).
+     * Returns whether an append's conditions may be checked while earlier values of its session are still undecided.
+     * The answer is always no, because those earlier values may change the append's streams (rule T1).
      */
     boolean judgesOnArrival() {
         return false;
@@ -186,7 +186,10 @@ class LearnerRules {
         return true;
     }
 
-    /** Returns whether an append moves its consumers. It moves them only if its conditions hold (rule T3). */
+    /**
+     * Returns whether an append changes the stored positions of the consumers that it names. It does so only if its
+     * conditions hold (rule T3).
+     */
     boolean moves(boolean holds) {
         return holds;
     }

@@ -13,8 +13,8 @@ import java.util.List;
  * The settings of a learner.
  *
  * @param id the learner's configured id; 0 for the learner inside a client
- * @param ownSessions whether the learner is inside a client, where it skips the instances that are already decided and
- *     follows only the sessions that it is told to expect
+ * @param ownSessions whether the learner is inside a client. Such a learner skips the instances that were decided
+ *     before it started, and follows only the sessions that it is told to expect
  * @param layout the cluster
  * @param quorums the quorums of the cluster
  * @param sessionFloor the smallest session limits that a cluster may be formed with; only a learner with
@@ -23,12 +23,13 @@ import java.util.List;
  *     time
  * @param sourceSilentNanos how long the acceptor that supplies the batches may be silent, or send no vote while other
  *     acceptors vote. After this time another acceptor is asked for batches
- * @param windowInstances how many undelivered instances are kept, a power of two
+ * @param windowInstances how many undelivered instances are kept; must be a power of two
  * @param windowBytesMax how many bytes of undelivered batches are kept, in addition to the batch that is delivered next
  * @param resendInstancesMax how many instances are asked for at once
  * @param repairNanosMin the shortest time that the learner waits for a missing instance to arrive before requesting it
  * @param repairNanosMax the longest wait between two requests for the same missing instance
- * @param reportNanos how often the learner reports how far its log is durable, while that position changes
+ * @param reportNanos the time between two reports of how far the learner's log is durable; it applies while that
+ *     position keeps changing
  * @param trim when, and whether, this learner asks acceptors to trim
  * @param catchUp whether the learner takes trimmed instances from another learner; if not, it stops when it needs a
  *     trimmed instance
@@ -57,12 +58,13 @@ public record LearnerSettings(
      *
      * @param allowed whether this learner may ask at all
      * @param everyInstances after how many delivered instances the learner asks for a trim automatically
-     * @param everyBytes after how many delivered bytes the learner asks for a trim automatically, if that comes first
+     * @param everyBytes after how many delivered bytes the learner asks for a trim automatically, if this limit is
+     *     reached before {@code everyInstances}
      * @param slackInstances how many of the newest instances the learner leaves untrimmed, so that the learners inside
      *     clients can still get those instances
      * @param goneNanos how long another learner must have been silent before acceptors may stop waiting for it
-     * @param othersFirstNanos how long the learner waits for another learner to ask for a trim that is due; 0 if no
-     *     other learner asks first
+     * @param othersFirstNanos how long the learner delays its request for a trim that is due, so that another learner
+     *     can ask first; 0 if this learner should be the first to ask
      * @param takeOverNanos how long the learner waits after a change of members before it asks to trim the instances
      *     that the former members decided. The delay lets the learners inside clients get those instances first
      */
@@ -100,7 +102,8 @@ public record LearnerSettings(
      *
      * @param durable whether the service stores the log; if not, every delivered instance counts as durable
      * @param snapshotInstances after how many delivered instances a snapshot is taken
-     * @param snapshotBytes after how many delivered bytes a snapshot is taken, if that comes first
+     * @param snapshotBytes after how many delivered bytes a snapshot is taken, if this limit is reached before
+     *     {@code snapshotInstances}
      * @param snapshotSliceBytes how many bytes of a snapshot are written in a round; delivery waits until the snapshot
      *     is complete
      * @param unstoredInstancesMax delivery waits while this many instances are delivered but not stored

@@ -13,8 +13,8 @@ import java.util.List;
 public final class LearnerSnapshot implements LearnerOutput {
 
     /**
-     * The largest size of a snapshot, in bytes. The state can be larger when clients have many values outstanding. No
-     * snapshot is taken during that time, so a restart replays more of the log.
+     * The largest size of a snapshot, in bytes. The state can exceed this size when clients have many values
+     * outstanding. No snapshot is taken while the state is too large, so a restart replays more of the log.
      */
     public static final int STATE_BYTES_MAX = 256 << 20;
 

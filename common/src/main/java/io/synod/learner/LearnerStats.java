@@ -5,15 +5,16 @@ package io.synod.learner;
  *
  * @param instancesDelivered instances delivered
  * @param valuesDelivered values delivered
- * @param duplicates values decided again after they were delivered or buffered, and so not delivered again
- * @param refused decided values that are never delivered. A value is refused if its session is unknown or has ended, if
- *     its number lies beyond the session's window, or if its idempotency key is remembered with another value
- * @param malformed batches, or blocks of values, that do not fit the layout
+ * @param duplicates values that were dropped because the same value had already been delivered or buffered
+ * @param refused decided values that are never delivered. A value is refused if its session is unknown or has ended. It
+ *     is also refused if it does not fit the session's window or buffer, or if its idempotency key is remembered with
+ *     another value
+ * @param malformed batches, or blocks of values, whose bytes cannot be decoded
  * @param keysForgotten idempotency keys that were forgotten before they expired, because the key table was full
  * @param repeats resend requests sent
  * @param readQuestions read questions asked of the acceptors; one question serves all reads that wait for it
- * @param droppedVotes votes that were not counted. A vote is dropped if its acceptor has not named this log, if its
- *     instance is too far ahead of the next instance, or if its batch is damaged
+ * @param droppedVotes votes that were not counted. A vote is dropped if its acceptor is not known to belong to this
+ *     log. It is also dropped if its instance is too far ahead of the next instance, or if its batch is damaged
  */
 public record LearnerStats(
         long instancesDelivered,

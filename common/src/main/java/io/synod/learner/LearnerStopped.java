@@ -17,8 +17,8 @@ public record LearnerStopped(Reason reason, long delivered, String detail) imple
          */
         BELOW_TRIM,
         /**
-         * The learner's rolling hash differs from the hash of a majority of learners, or the learners' hashes differ
-         * and no majority agrees (rule S13).
+         * The learner's rolling hash differs from the hash of a majority of learners. This reason also applies if the
+         * learners' hashes differ and no hash has a majority (rule S13).
          */
         HASH_DIFFERS,
         /** An instance has two different batches where only one is possible (rule S5). */

@@ -7,9 +7,9 @@ import io.synod.protocol.entry.LogEntry;
 
 /**
  * The protocol level at which each instance is read (rule M18). The level follows from the log alone, so it is the same
- * whether an instance is delivered, replayed from a store or taken from a peer. The level never falls. Even a void
- * change of members, which never takes effect, raises the level, because a learner that starts from a snapshot cannot
- * tell which changes are void. Immutable.
+ * whether an instance is delivered, replayed from a store or taken from a peer. The level never falls. A change of
+ * members can raise the level even if the change is void, which means that it never takes effect. The reason is that a
+ * learner that starts from a snapshot cannot tell which changes are void. Immutable.
  *
  * @param present the level of the instance that was applied last
  * @param next the level that the log has named for later instances; equal to {@code present} if the log has named no
@@ -24,7 +24,7 @@ record LogLevel(int present, int next, long start) {
      */
     static final LogLevel FIRST = new LogLevel(2, 2, 0);
 
-    /** Returns the level after the next instance is applied. */
+    /** Returns the level that results from applying the next instance. */
     LogLevel at(long instance, Bytes batch) {
         LogLevel now = instance >= start ? atLeast(next) : this;
         if (instance == 1 && hasLevelMark(batch)) {

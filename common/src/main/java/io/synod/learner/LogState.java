@@ -87,14 +87,14 @@ public final class LogState {
 
     /**
      * Raises the protocol level to the level of the membership that decides the next instance. A client needs this
-     * because it has not seen the log from its start.
+     * because it has not seen the beginning of the log.
      */
     void useLevel(int ofMembers) {
         level = level.atLeast(ofMembers);
     }
 
     /**
-     * Applies the decided batch of the next instance. Inside a client the instance may be any later one.
+     * Applies the decided batch of the next instance. Inside a client, instances may be skipped.
      *
      * @param checksum the batch's checksum ({@link Bytes#checksum})
      * @return the values that are delivered at this instance
@@ -140,7 +140,7 @@ public final class LogState {
         return level.present();
     }
 
-    /** Returns the consumers, by their names. */
+    /** Returns the consumers, sorted by name. */
     public List<ConsumerPosition> consumers() {
         StreamTable streams = sessions.streams();
         return streams == null ? List.of() : List.copyOf(streams.consumers());

@@ -68,9 +68,10 @@ final class PeerCatchUp {
     }
 
     /**
-     * Returns whether the acceptors can no longer supply the next instance (rule S12). That is so if an acceptor has
-     * trimmed the instance, and the other acceptors cannot provide a quorum of votes at one ballot and the batch.
-     * Proposing the instance again cannot help, because the leader proposes nothing that an acceptor has trimmed.
+     * Returns whether the acceptors can no longer supply the next instance (rule S12). The learner needs both the batch
+     * and a quorum of votes at one ballot. The result is true if an acceptor has trimmed the instance, and the other
+     * acceptors cannot provide what is still missing. Proposing the instance again cannot help, because the leader
+     * proposes nothing that an acceptor has trimmed.
      */
     private boolean isBelowTrim(long nowNanos) {
         long next = window.next();
@@ -97,9 +98,9 @@ final class PeerCatchUp {
     }
 
     /**
-     * Whether an acceptor may still send its vote. The learner stops expecting the vote after many unanswered requests,
-     * unless the acceptor is silent and the learner has no alternative to waiting for it. A learner that may catch up
-     * can turn to a peer instead, and the learner inside a client can restart at the end of the log.
+     * Whether an acceptor may still send its vote. The learner normally stops expecting the vote after many unanswered
+     * requests. A learner that may catch up then turns to a peer, and the learner inside a client can restart at the
+     * end of the log. Any other learner has no such alternative, so it keeps waiting for an acceptor that is silent.
      */
     private boolean maySendVote(int acceptor, long nowNanos) {
         boolean hasNoOtherSource = !settings.catchUp() && !settings.ownSessions();
@@ -115,8 +116,9 @@ final class PeerCatchUp {
     }
 
     /**
-     * Continues from a peer's snapshot of this log, and returns whether the snapshot was used. It is used only if the
-     * learner needs a peer, the snapshot is ahead of the learner, and delivery is not waiting.
+     * Continues from a peer's snapshot of this log, and returns whether the snapshot was used. The snapshot is used
+     * only if the learner needs a peer and the snapshot is ahead of the learner. It is not used while delivery has to
+     * wait ({@link Delivery#hasRoom}).
      */
     boolean restore(LearnerSnapshot snapshot, LogState state, Effects effects) {
         if (!needed || !delivery.hasRoom() || snapshot.instance() < window.next()) {
@@ -129,8 +131,8 @@ final class PeerCatchUp {
     }
 
     /**
-     * Delivers a peer's batches, as far as they continue this log and there is room. Returns false if a batch differs
-     * from the batch that a quorum of acceptors has voted for, which means that the peer's log is wrong.
+     * Delivers a peer's batches from this learner's next instance on, as long as delivery has room. Returns false if a
+     * batch differs from the batch that a quorum of acceptors has voted for, which means that the peer's log is wrong.
      */
     boolean learn(long first, List<Bytes> batches, long nowNanos, Effects effects) {
         for (int i = 0; i < batches.size() && delivery.hasRoom(); i++) {

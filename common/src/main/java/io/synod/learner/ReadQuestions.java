@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out how far this learner must deliver before it may answer a read (rules M11 to M13). The learner sends the
- * acceptors a <i>question</i>, and each answers with the highest instance that it has accepted. Every instance that was
- * delivered anywhere was accepted by a phase-2 quorum, so it is at or below the highest answer in any set of N - q2 + 1
- * answers. A read uses the set of the lowest answers, because an acceptor may name an instance that is never decided,
- * and then die. No leader, lease or clock is involved. One question is in progress at a time, and it serves all reads
- * that began before it was first sent.
+ * acceptors a <i>question</i>, and each answers with the highest instance that it has accepted. Of the N acceptors, a
+ * phase-2 quorum of q2 has accepted every instance that was delivered anywhere. So such an instance is at or below the
+ * highest answer in any set of N - q2 + 1 answers. A read uses the set of the lowest answers, because an acceptor may
+ * name an instance that is never decided, and then die. No leader, lease or clock is involved. One question is in
+ * progress at a time, and it serves all reads that began before it was first sent.
  */
 final class ReadQuestions {
 
@@ -82,8 +82,8 @@ final class ReadQuestions {
     }
 
     /**
-     * Returns the number of the question that serves a read which begins now. The question is sent at the end of the
-     * round, or after the question in progress is served.
+     * Starts a read, and returns the number of the question that the read waits for. That question is sent at the end
+     * of the round. If another question is in progress, the new question is sent after the earlier reads are served.
      */
     long ask() {
         long serving = rules.servingQuestion(number, underWay);
@@ -198,8 +198,8 @@ final class ReadQuestions {
     }
 
     /**
-     * Returns when the question is repeated. It is repeated even after enough answers, because each further answer may
-     * lower the instance that the read waits for.
+     * Returns the time at which to repeat the question. The question is repeated even after enough acceptors have
+     * answered, because each further answer may lower the instance that the read waits for.
      */
     long nextDeadlineNanos() {
         return underWay && Integer.bitCount(answered) < quorums.acceptors() ? sentNanos + waitNanos : Long.MAX_VALUE;

@@ -72,8 +72,9 @@ final class RememberedKeys {
 
     /**
      * Returns the digest of an entry's key, without quotes. The log may already hold a value whose key was stored with
-     * its quotes included (see {@link QuotedKey}). If the entry's key came in quotes and such a value is remembered,
-     * that value moves to the key without quotes, and the key counts as used in this instance.
+     * its quotes included (see {@link QuotedKey}). So if the entry's key came in quotes, this method looks for such a
+     * value. A value that is found is remembered under the key without quotes from then on, and that key counts as used
+     * in this instance.
      */
     Digest named(Bytes key, long instance) {
         Digest bare = Digest.of(QuotedKey.bare(key));

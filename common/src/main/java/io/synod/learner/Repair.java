@@ -10,10 +10,10 @@ import java.util.List;
 
 /**
  * Closes gaps by asking the acceptors for missing votes and batches. The <i>head</i> is the next instance to deliver.
- * It is <i>blocked</i> if its votes or its batch are missing although it, or a later instance, is known to be decided.
- * Most gaps close without a request, because votes and batches merely travel separately. This class measures how long
- * such gaps last, and sends a request only when the head is blocked for longer. The requested ranges grow while
- * requests are answered, and shrink when they are not.
+ * The head is <i>blocked</i> if its votes or its batch are missing, although the head or a later instance is known to
+ * be decided. Most gaps close without a request, because votes and batches merely travel separately. This class
+ * measures how long such gaps last, and sends a request only when the head is blocked for longer. The requested ranges
+ * grow while requests are answered, and shrink when they are not.
  */
 final class Repair {
 
@@ -30,8 +30,8 @@ final class Repair {
     private final ComingBatches coming;
 
     /**
-     * How long the missing votes or batch of the next instance take to arrive without a request. The estimate works
-     * like that of a round trip, but adapts more slowly.
+     * How long the missing votes or batch of the next instance take to arrive without a request. This time is estimated
+     * like a round-trip time, but the estimate adapts more slowly.
      */
     private final RoundTripEstimator blockedTime = new RoundTripEstimator(16, 16, 0, 0);
 
@@ -72,8 +72,9 @@ final class Repair {
     }
 
     /**
-     * Sets the proposers that are asked to propose instances again. They may belong to a newer membership, because the
-     * leader of that membership also proposes earlier instances again, to the former acceptors.
+     * Sets the proposers that are asked to propose instances again. The proposers may belong to a newer membership than
+     * those instances do. That works because the leader of a newer membership can still propose earlier instances to
+     * the former acceptors.
      */
     void askProposers(List<NodeId> newProposers) {
         proposers = newProposers;
@@ -163,7 +164,8 @@ final class Repair {
         long blockedNanos = nowNanos - headSinceNanos;
         needlessNanos -= needlessNanos / 16;
         // If the instance was missing for longer than a reply takes, its messages were lost, and it arrived only
-        // because another learner asked for it. Such a delay is no sample of how long to wait before a request.
+        // because another learner asked for it. Such a delay says nothing about how long to wait before a request, so
+        // it is not sampled.
         if (attempts == 0 && head > askedLast && blockedNanos <= replyWaitNanos()) {
             blockedTime.onSample(blockedNanos);
         } else if (attempts == 1) {
@@ -233,8 +235,8 @@ final class Repair {
         int count = settings.layout().acceptors();
         int source = sourceOf(first, nowNanos);
         coming.askedOf(source);
-        // A batch that has already arrived is usually the decided batch. So request only the votes, which show whether
-        // it is, and which take fewer bytes.
+        // A batch that has already arrived is usually the decided batch. So request only the votes. They show whether
+        // that batch was decided, and they take fewer bytes.
         boolean batches = !(overLinks && votes && window.hasBatch(first));
         for (int acceptor = 0; acceptor < count; acceptor++) {
             if (acceptor == source || votes && settings.layout().acceptorIds().contains(acceptor)
@@ -264,9 +266,9 @@ final class Repair {
     }
 
     /**
-     * Asks the proposers to propose instances at or below the watermark again. This is needed if all acceptors that are
-     * heard have sent their votes and no ballot has a quorum, because an acceptor is down or the votes are split
-     * between two ballots.
+     * Asks the proposers to propose instances at or below the watermark again. This is needed if no ballot has a quorum
+     * although every acceptor that is heard has sent its vote. That happens if an acceptor is down, or if the votes are
+     * split between two ballots.
      */
     private void repropose(long nowNanos, Effects effects) {
         long end = head;

@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports to acceptors and other learners how far this learner's log is durable, and compares rolling hashes with the
- * other learners (rule S13). A learner that stops because its log may be wrong reports for a while that it holds
- * nothing, which retracts its earlier reports.
+ * other learners (rule S13). If a learner stops because its log may be wrong, it retracts its earlier reports. It does
+ * so by reporting for a while that it holds nothing.
  */
 final class Reports {
 
     private static final long NOTHING_YET = -1;
     /**
-     * For how many registration leases a learner keeps reporting that it holds nothing. It repeats this report because
-     * some copies may be lost.
+     * How long a learner keeps reporting that it holds nothing, as a multiple of a registration's lease. It repeats
+     * this report because some copies may be lost.
      */
     private static final int TAKING_BACK_LEASES = 3;
 
@@ -60,7 +60,9 @@ final class Reports {
         this.comparison = new HashComparison(settings.id(), settings.layout().learnerIds(), settings.leaseNanos());
     }
 
-    /** Switches to a new membership, whose nodes get the reports and whose learners' hashes are compared. */
+    /**
+     * Switches to a new membership. From now on, reports go to its nodes, and hashes are compared with its learners.
+     */
     void use(LearnerSettings members) {
         settings = members;
         comparison = new HashComparison(members.id(), members.layout().learnerIds(), members.leaseNanos());

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Session {
 
     /**
-     * Values that were decided before values with lower numbers, and are buffered until those values are decided too.
+     * Values that were decided out of order. They are buffered until the values with lower numbers are decided too.
      *
      * @param values a part of a block, copied so that it does not keep the batch's whole array in memory
      * @param key the digest of the idempotency key of a single value; null if there is no key
@@ -36,10 +36,12 @@ final class Session {
     /** The instance in which an entry last named the session. */
     long used;
 
-    /** How many other sessions were used since this one was last used; counted only inside a client. */
+    /** How many other sessions were used since this session's last use; counted only inside a client. */
     int othersUsed;
 
-    /** How many opening entries the log has had since this session was last used; counted only inside a client. */
+    /**
+     * How many entries that open a session were decided since this session's last use; counted only inside a client.
+     */
     int openedSince;
 
     boolean renewalAsked;
@@ -48,15 +50,15 @@ final class Session {
     long bufferedSince;
 
     /**
-     * The running total of buffer costs that {@link SessionTable} had reached before the instance
-     * {@link #bufferedSince}; kept only inside a client. The growth of that total since then is an upper bound on the
-     * bytes that all sessions have added to their buffers.
+     * Inside a client, {@link SessionTable} keeps a running total of the bytes that decided blocks could take in
+     * buffers. This field holds that total as it was before the instance {@link #bufferedSince}. The growth of the
+     * total since then is an upper bound on the bytes that all sessions have added to their buffers.
      */
     long sessionsCostThen;
 
     /**
-     * How many bytes were left out of each buffered block because only its envelope (the block without the bytes of its
-     * values) was received. It is used only inside a client.
+     * How many bytes are missing from each buffered block. Bytes are missing if only the block's envelope (the block
+     * without the bytes of its values) was received. This map is used only inside a client.
      */
     private @Nullable TreeMap<Numbers, Integer> leftOut;
 
@@ -92,8 +94,8 @@ final class Session {
     }
 
     /**
-     * Returns the first buffered piece that has a value with a number of {@code number} or higher; null if there is no
-     * such piece.
+     * Returns the first buffered piece that holds a value numbered {@code number} or higher; null if there is no such
+     * piece.
      */
     @Nullable
     Buffered bufferedAbove(long number) {
@@ -108,7 +110,7 @@ final class Session {
         return after == null ? null : after.getValue();
     }
 
-    /** Buffers values until all values with lower numbers are delivered. None of the values may be buffered already. */
+    /** Buffers values until all values with lower numbers are delivered. The given values must not be buffered yet. */
     void buffer(Buffered values) {
         if (buffered == null) {
             buffered = new TreeMap<>();
@@ -117,19 +119,22 @@ final class Session {
         bufferedBytes += values.values().body().length();
     }
 
-    /** Returns how many bytes this session uses of the buffer limit that all sessions share, overhead included. */
+    /**
+     * Returns how many bytes this session's buffer takes, overhead included. They count towards a limit that all
+     * sessions share.
+     */
     long bufferedCost() {
         return buffered == null ? 0 : bufferedBytes + (long) SessionLimits.BUFFERED_OVERHEAD_BYTES * buffered.size();
     }
 
-    /** Returns how many bytes of values are buffered, their lengths included. */
+    /** Returns how many bytes of values are buffered, including the length field of each value. */
     long bufferedBytes() {
         return bufferedBytes;
     }
 
     /**
-     * Records how many bytes are missing from a block that must be buffered, because only its envelope (the block
-     * without the bytes of its values) was received. A repeated block counts once.
+     * Records how many bytes are missing from a block that must be buffered. Bytes are missing if only the block's
+     * envelope (the block without the bytes of its values) was received. A repeated block counts once.
      */
     void leaveOut(LogEntry.Values block, int bytes) {
         if (bytes == 0) {

@@ -20,7 +20,8 @@ public record SessionEnded(SessionId session, Reason reason, boolean certain) im
         EXPIRED,
         /**
          * The session table was full and this session had been idle for longest, or too many values were buffered.
-         * Inside a client it means only that other learners may have ended the session for one of these reasons.
+         * Inside a client, this reason means only that other learners may have ended the session for one of these
+         * reasons.
          */
         EVICTED
     }

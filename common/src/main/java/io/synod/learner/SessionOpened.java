@@ -3,8 +3,8 @@ package io.synod.learner;
 import io.synod.protocol.SessionId;
 
 /**
- * An opening entry was delivered. The entry either opened a new session, or repeated the nonce of a session that is
- * already open. In the second case this event names that open session.
+ * A log entry that asks to open a session was delivered. The entry either opened a new session, or repeated the nonce
+ * of a session that is already open. In the second case this event names that open session.
  *
  * @param nonceHigh the high half of the entry's nonce
  * @param nonceLow the low half of the entry's nonce

@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
  * numbers. Among values with the same idempotency key, only the first is delivered (rule S8). The table depends only on
  * the log. It is specified in {@code docs/protocol.md}, "Sessions" and "Idempotency keys".
  *
- * <p>Inside a client the table has not seen the log from its start, so it follows only the sessions that it was told to
- * expect. It assumes the smallest limits that a cluster may have, and gives up a session as soon as a table with those
- * limits could have dropped the session. It does not know the idempotency keys either. So when it outputs a value with
- * a key, that means only that the session has reached the value's number.
+ * <p>Inside a client the table has not seen the beginning of the log, so it follows only the sessions that it was told
+ * to expect. It assumes the smallest limits that a cluster may have, and gives up a session as soon as a table with
+ * those limits could have dropped the session. The client's table also does not know which idempotency keys were used.
+ * So a value with a key that this table outputs may be a duplicate. The output means only that the session has reached
+ * the value's number.
  */
 final class SessionTable {
 
@@ -42,8 +43,9 @@ final class SessionTable {
     }
 
     /**
-     * A session is renewed to keep its place in a full table only after {@code sessionsMax / OPENINGS_DIVISOR} opening
-     * entries since its last use. The reason is that only an opening entry drops a session from a full table.
+     * A client renews a session so that the session keeps its place in a full table. Only an entry that opens a session
+     * can push another session out of the table. So the renewal waits until {@code sessionsMax / OPENINGS_DIVISOR} such
+     * entries have been decided since the session's last use.
      */
     private static final int OPENINGS_DIVISOR = 8;
 
@@ -71,8 +73,8 @@ final class SessionTable {
     private SessionLimits limits;
     private long bufferedCost;
     /**
-     * A running total of the bytes that all blocks in the log would have cost at most if they had been buffered. It is
-     * counted only inside a client.
+     * A running total over all decided blocks of values. Each block adds the most bytes that it could take in a buffer.
+     * The total is kept only inside a client.
      */
     private long sessionsCost;
     /** The value of {@link #sessionsCost} before the instance that is being applied. */
@@ -130,7 +132,7 @@ final class SessionTable {
         return sessions.size();
     }
 
-    /** How many bytes the sessions together use of the limit on buffered values, overhead included. */
+    /** How many bytes the buffered values of all sessions take, overhead included. */
     long bufferedCost() {
         return bufferedCost;
     }
@@ -156,8 +158,8 @@ final class SessionTable {
     }
 
     /**
-     * Makes the table inside a client follow the session that an opening entry with this nonce will open. Call this
-     * before the entry is sent.
+     * Makes the table inside a client follow a session that is about to be opened. The nonce identifies the log entry
+     * that will open the session. Call this before that entry is sent.
      */
     void expectNonce(long nonceHigh, long nonceLow) {
         expected.add(new Nonce(nonceHigh, nonceLow));
@@ -349,8 +351,9 @@ final class SessionTable {
     }
 
     /**
-     * Returns whether a session may exceed its buffer limit if the bytes that envelopes left out are counted. Envelopes
-     * do not give the length of each value, so near the limit the client cannot tell which part of a block other
+     * Returns whether a session's buffer might be over its limit at learners that receive whole blocks. A client may
+     * receive only envelopes (blocks without the bytes of their values), so the missing bytes are added here. Envelopes
+     * do not give the length of each value. So near the limit, the client cannot tell which part of a block the other
      * learners buffer.
      */
     private static boolean mayExceedBuffered(Session session, LogEntry.Values values) {
@@ -391,8 +394,8 @@ final class SessionTable {
     }
 
     /**
-     * Decodes a value with a key as an append. Returns null if the value is not an append, if the protocol level is
-     * below 3, or if this table is inside a client.
+     * Decodes a value with a key as an append. Returns null if the value is not an append. The result is always null
+     * below protocol level 3, and inside a client.
      */
     private @Nullable AtomicAppend appendIn(LogEntry.Values values, @Nullable Digest key) {
         return key == null || uses != null || level < Levels.LINKS ? null : AtomicAppend.read(onlyValueOf(values));
@@ -493,8 +496,9 @@ final class SessionTable {
 
     /**
      * Gives up the client's sessions that other learners may have ended because too many values were buffered. The
-     * client does not see the buffers of other sessions. But learners end only the session that has waited longest, so
-     * a session is safe until the blocks decided since it began to wait exceed the shared limit.
+     * client does not see the buffers of other sessions. But learners end only the session that has waited longest. So
+     * the client adds up the blocks that were decided since a session began to wait. The session is safe until that sum
+     * exceeds the limit that all sessions share.
      */
     private void giveUpWaiting() {
         while (!waiting.isEmpty() && rules.exceedsBuffered(sessionsCost - waiting.first().sessionsCostThen)) {
@@ -543,8 +547,9 @@ final class SessionTable {
     }
 
     /**
-     * Gives up the client's sessions that a table of the smallest size could drop to make room for a new session. It is
-     * called only inside a client, before each opening entry.
+     * Gives up each of the client's sessions that other learners might drop to make room for a new session. It assumes
+     * that their table has the smallest allowed size. This method is called only inside a client, before each entry
+     * that opens a session.
      */
     private void giveUp() {
         List<Session> lost = new ArrayList<>();
@@ -559,9 +564,10 @@ final class SessionTable {
     }
 
     /**
-     * Asks the client to renew each session that is halfway to expiring or to being dropped from a full table. Only an
-     * opening entry drops a session, so the second case requires that sessions were opened meanwhile. Otherwise the
-     * renewals of idle sessions would trigger each other for ever.
+     * Asks the client to renew each session that is halfway to expiring, or halfway to being dropped from a full table.
+     * A full table drops a session only when a new session is opened. So the second case applies only if sessions were
+     * opened since the session's last use. Without this condition, the renewals of idle sessions would trigger each
+     * other for ever.
      */
     private void askRenewals() {
         for (Session session : byIdleness) {

@@ -8,8 +8,8 @@ import java.util.LinkedHashMap;
 /**
  * Counts, for each session of this client, how many distinct other sessions were used since its last use. The learner
  * inside a client does not know the session table. But a table of n sessions can evict a session only if n - 1 other
- * sessions were used in the instance of its last use or later. The order of uses within one instance does not matter,
- * because among equally idle sessions the table evicts the session with the lowest id.
+ * sessions were used at least as recently, measured in instances. The order of uses within one instance does not
+ * matter, because among equally idle sessions the table evicts the session with the lowest id.
  */
 final class SessionUses {
 
@@ -31,9 +31,7 @@ final class SessionUses {
         usedInInstance = 0;
     }
 
-    /**
-     * Records that the log has an opening entry, by raising the count of openings in each of this client's sessions.
-     */
+    /** Records that an entry which opens a session was decided. Each of this client's sessions counts that entry. */
     void opening(Collection<Session> own) {
         for (Session mine : own) {
             mine.openedSince++;

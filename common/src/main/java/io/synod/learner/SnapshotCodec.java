@@ -20,26 +20,26 @@ import org.jspecify.annotations.Nullable;
  * Encodes a {@link LogState} in big-endian order. Format 3 is written until the log names a protocol level above 2, so
  * that earlier versions can read the snapshot. After that, format 4 is written, which adds the level. From the log's
  * first append on, format 5 is written, which adds the streams. Format 2 is only read, and lacks the field "buffered
- * since instance". In the following layout, the number after each field is the field's size in bytes:
+ * since instance". In the following layout, each field's size in bytes is given in parentheses:
  *
  * <pre>
- *   format number 4
- *   from format 4 on: level 1, next level 1, first instance of the next level 8
- *   values delivered 8, rolling hash 8
- *   kept hashes: count 4, each: instance 8, hash 8
- *   limits: sessions 4, window 4, expiry 8, keys 4
- *   sessions: count 4, each:
- *     opened at instance 8, ordinal 4, nonce 16, window 4, next number 8, last used at instance 8,
- *     buffered since instance 8
- *     buffered pieces: count 4, each:
- *       first number 8, count of values 4, length 4, has a key 1 (0 or 1), digest of the key 16 (only with a key),
- *       the values (as many bytes as the length says)
- *   keys, least recently used first: count 4, each:
- *     digest of the key 16, digest of the value 16, delivered at instance 8, index 4, last used at instance 8
+ *   format number (4)
+ *   from format 4 on: level (1), next level (1), first instance of the next level (8)
+ *   values delivered (8), rolling hash (8)
+ *   kept hashes: count (4), each: instance (8), hash (8)
+ *   limits: sessions (4), window (4), expiry (8), keys (4)
+ *   sessions: count (4), each:
+ *     opened at instance (8), ordinal (4), nonce (16), window (4), next number (8), last used at instance (8),
+ *     buffered since instance (8)
+ *     buffered pieces: count (4), each:
+ *       first number (8), count of values (4), length (4), has a key (1; the value is 0 or 1),
+ *       digest of the key (16; only with a key), the values (as many bytes as the length says)
+ *   keys, least recently used first: count (4), each:
+ *     digest of the key (16), digest of the value (16), delivered at instance (8), index (4), last used at instance (8)
  *   only in format 5:
- *     floor 12
- *     consumers: count 4, each: length of the name 1, name, position 12, time of the last move 8
- *     streams, least recently written first: count 4, each: hash 8, last position 12
+ *     floor (12)
+ *     consumers: count (4), each: length of the name (1), name, position (12), time of the last move (8)
+ *     streams, least recently written first: count (4), each: hash (8), last position (12)
  * </pre>
  */
 final class SnapshotCodec {
@@ -75,8 +75,8 @@ final class SnapshotCodec {
     /** Returns an upper bound on the size of a snapshot, without visiting each session. */
     static long lengthMax(RollingHash hash, SessionTable table) {
         StreamTable streams = table.streams();
-        // The cost of buffered values includes more overhead than a snapshot needs for them, so the cost is an upper
-        // bound on their size here.
+        // bufferedCost() counts more overhead for buffered values than a snapshot needs. So it is an upper bound on the
+        // size of those values in the snapshot.
         return headLength(hash) + (long) SESSION_BYTES * table.size() + table.bufferedCost()
                 + Integer.BYTES + (long) KEY_BYTES * table.keys().size()
                 + (streams == null ? 0 : streamsHeadLengthMax(streams) + (long) STREAM_BYTES * streams.ends().size());

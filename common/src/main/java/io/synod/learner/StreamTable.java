@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The state that learners need to check the conditions of appends (rules T5, T8). It holds the consumers, the
- * <i>end</i> (the last value's position) of each recently written stream, and the <i>floor</i>, which is the highest
- * position at which a forgotten stream may have a value. The table depends only on the log, and begins with the log's
- * first append.
+ * The state that learners need to check the conditions of appends (rules T5, T8). It holds the consumers, and the
+ * <i>end</i> (the last value's position) of each recently written stream. Other streams are forgotten. The <i>floor</i>
+ * is the highest position at which a forgotten stream may have a value. The table depends only on the log, and begins
+ * with the log's first append.
  *
  * <p>Streams are identified by a hash. A collision can only fail a condition that would have held, and the client then
  * tries the append again.

@@ -14,7 +14,7 @@ import java.util.List;
  * @param blocking the ids of the learners that block the trim, because they hold less than {@code instance} and are not
  *     excluded. The learner that holds least comes first
  * @param excluded the ids of the learners that every answering acceptor has excluded
- * @param notExcluded the learners that the request asked to exclude, each with the acceptors that still wait for it
+ * @param notExcluded the learners that the request asked to exclude, but that some acceptors still wait for
  */
 public record TrimOutcome(
         long request, long instance, Kind kind, List<Long> trimPoints, List<Long> held, List<Integer> blocking,
@@ -43,9 +43,9 @@ public record TrimOutcome(
          */
         TRIMMED,
         /**
-         * The trim quorum of learners does not hold the instance durably yet. If the learner that got the request had
-         * delivered the instance, the acceptors trim it by themselves once the quorum holds it. Otherwise the acceptors
-         * were not asked to trim.
+         * Too few learners hold the instance durably yet; a trim needs the trim quorum of learners. If this learner had
+         * already delivered the instance at the time of the request, the acceptors will trim the instance by themselves
+         * once that quorum holds it. If it had not, the acceptors were not asked to trim.
          */
         BLOCKED,
         /** Too few acceptors answered in time. */

@@ -70,7 +70,10 @@ final class TrimRequester {
     private long askedAtBytes;
     private long target;
     private long trimmed;
-    /** When to ask for a trim that is due, unless another learner's request has caused a trim by then. */
+    /**
+     * The time at which to ask for a trim that is due. The request is dropped if another learner's request causes a
+     * trim before then.
+     */
     private long askNanos = Long.MAX_VALUE;
     private long nextSendNanos = Long.MAX_VALUE;
     /**
@@ -144,8 +147,8 @@ final class TrimRequester {
     }
 
     /**
-     * Records an acceptor's trim point. If another learner asked for the trim, this learner restarts its count of
-     * instances and bytes until the next request, as if it had asked itself.
+     * Records an acceptor's trim point. If another learner asked for the trim, this learner acts as if the request had
+     * been its own. It starts counting the instances and bytes for its next request from 0 again.
      */
     void onTrimPoint(long trimPoint, long delivered) {
         if (trimPoint > Math.max(target, trimmed)) {
@@ -164,9 +167,9 @@ final class TrimRequester {
 
     /**
      * Asks for a trim because an acceptor is nearly full, even if only a few instances were delivered since the last
-     * request. The request normally spares the newest instances. If all older instances are already trimmed, it
-     * includes the newest ones too. Without this exception the acceptor would fill up and accept nothing, so nothing
-     * more would be delivered and no further trim would be requested.
+     * request. The request normally spares the newest instances. If all older instances are already trimmed, the
+     * request includes the newest instances too. Without this exception the acceptor would fill up and accept nothing.
+     * Then nothing more would be delivered, and no further trim would be requested.
      */
     void onNearlyFull(long trimPoint, long delivered, long nowNanos) {
         if (!settings.trim().allowed() || nowNanos < nextNearlyFullNanos) {
@@ -201,11 +204,11 @@ final class TrimRequester {
 
     /**
      * Starts a trim that a caller has requested. If this learner has not delivered the instance yet, acceptors are not
-     * asked to trim it. Otherwise they would trim each new instance as soon as learners hold it, perhaps for a long
-     * time, and the learners inside clients would miss instances.
+     * asked to trim it. A request for a future instance would make them trim each new instance as soon as learners hold
+     * it, perhaps for a long time. The learners inside clients would then miss instances.
      *
-     * @param gone the learners that acceptors should not wait for. A learner that any acceptor excludes is named in all
-     *     later requests too, until it reports
+     * @param gone the learners that acceptors should not wait for. If any acceptor excludes such a learner, all later
+     *     requests name that learner too, until the learner sends a report
      */
     void request(long number, long instance, List<Integer> gone, long delivered, long nowNanos, Effects effects) {
         if (!settings.trim().allowed()) {
@@ -369,8 +372,8 @@ final class TrimRequester {
 
     /**
      * Returns how far a learner's log is durable, according to the acceptors that answered. The highest answer counts,
-     * because a restarted acceptor may not have the learner's report yet. An earlier answer of a silent acceptor does
-     * not count, because the learner may have lost its store since.
+     * because a restarted acceptor may not have the learner's report yet. If an acceptor did not answer this request,
+     * its earlier answer does not count, because the learner may have lost its store since.
      */
     private long durableAt(int learner, int answered) {
         long most = 0;

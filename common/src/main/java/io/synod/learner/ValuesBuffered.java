@@ -3,8 +3,8 @@ package io.synod.learner;
 import io.synod.protocol.SessionId;
 
 /**
- * Some values of a session were decided before values with lower numbers, and are buffered until the lower numbers are
- * decided too. Only the learner inside a client outputs this event, and no value is named in two such events.
+ * Some values of a session were decided out of order. They are buffered until the values with lower numbers are decided
+ * too. Only the learner inside a client outputs this event, and no value is named in two such events.
  *
  * @param session the session
  * @param firstNumber the number of the first value

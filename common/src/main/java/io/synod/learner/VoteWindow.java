@@ -108,7 +108,7 @@ final class VoteWindow {
         end = instance;
     }
 
-    /** The highest instance seen to be decided, or delivered. */
+    /** The highest instance that this window has seen decided, or the last delivered instance if that is higher. */
     long decidedMax() {
         return decidedMax;
     }
@@ -180,7 +180,7 @@ final class VoteWindow {
         return true;
     }
 
-    /** Returns how many acceptors' newest votes are at a ballot. */
+    /** Returns how many acceptors cast their newest vote at the given ballot. */
     private int votesAt(Slot slot, Ballot ballot) {
         int count = 0;
         for (Ballot vote : slot.votes) {
@@ -192,8 +192,8 @@ final class VoteWindow {
     }
 
     /**
-     * Returns whether a known vote, batch or decision of the instance rules out this checksum at this ballot (rules S4,
-     * S5).
+     * Returns whether a vote with this ballot and checksum contradicts a vote, batch or decision that is already known
+     * for the instance (rules S4, S5).
      */
     private static boolean contradicts(Slot slot, Ballot ballot, long checksum) {
         if (slot.decided != null && slot.decidedChecksum != checksum && !ballot.isBelow(slot.decided)) {
@@ -285,7 +285,7 @@ final class VoteWindow {
         return voters;
     }
 
-    /** Returns the largest number of acceptors whose newest votes in the instance have the same ballot. */
+    /** Returns the most votes that any single ballot has in the instance. Only each acceptor's newest vote counts. */
     int votesAtOneBallot(long instance) {
         Slot slot = find(instance);
         int most = 0;
