@@ -5,9 +5,9 @@ import io.synod.role.Effects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends {@code Submit} messages to the chosen proposer, and numbers each send. It remembers which block each recent
- * send carried, so that a refusal is matched to exactly the send that it answers. A refusal of a send that is no longer
- * remembered is ignored, so the outcome of that send's block stays uncertain.
+ * Sends {@code Submit} messages to the chosen proposer, and numbers each send. A proposer's refusal names the number of
+ * the refused send. This class remembers which block each recent send carried, so it can find the refused block. If the
+ * send is too old to be remembered, the refusal is ignored, and the outcome of the block stays uncertain.
  */
 final class Attempts {
 
@@ -26,8 +26,8 @@ final class Attempts {
     /** Sends a block, for the first time or again. */
     void send(Block block, long nowNanos, Effects effects) {
         if (block.sends > 0 && !block.waiting && proposers.isOnItsWay(block, nowNanos)) {
-            // The link still carries the block, and would drop a second copy. No refusal could ever answer that copy,
-            // so it must not count as a send.
+            // The link to the proposer still carries the block, and would drop a second copy. The proposer could never
+            // refuse the dropped copy, so that copy must not count as a send.
             return;
         }
         if (block.sends > 0) {

@@ -11,7 +11,7 @@ final class Block {
     final long firstNumber;
     final int count;
 
-    /** The idempotency key of a block of one value; null if the block has no key. */
+    /** The idempotency key of the block's value; null if there is no key. A block with a key has only one value. */
     final @Nullable ValueKey key;
 
     /** The encoded entry, as a {@code Submit} message carries it; empty after {@link #release}. */
@@ -36,7 +36,10 @@ final class Block {
     /** Whether the last send was refused, so that the block waits to be sent again. */
     boolean waiting;
 
-    /** Whether the block is already decided, and learners buffer it until the lower numbers are decided too. */
+    /**
+     * Whether the block was decided out of order. Learners buffer such a block until the session's earlier values are
+     * decided too.
+     */
     boolean buffered;
 
     /** The reason of the latest refusal. */
@@ -79,8 +82,8 @@ final class Block {
     }
 
     /**
-     * Whether sending the block again is useless, because every send was refused and the latest refusal said that the
-     * block is too large or malformed.
+     * Whether sending the block again is useless. That is the case if every send was refused, and the latest refusal
+     * said that the block is too large or malformed.
      */
     boolean isRejected() {
         return refusal != null && refusal.isOfContents() && isCertainlyNotSubmitted();

@@ -22,7 +22,10 @@ final class BlockSender {
 
     /** Whether a block waits because its last send was refused. */
     private boolean refusedWait;
-    /** Whether a block may be lost because, since the last check, a block that was sent later has been decided. */
+    /**
+     * Whether a block may have been lost. The sign of a loss is that a block that was sent later has been decided.
+     * {@link #resendOvertaken} clears the flag.
+     */
     private boolean lossSuspected;
     /**
      * Whether any send of the session was refused as too large or malformed. Only then is it worth searching for a
@@ -78,8 +81,8 @@ final class BlockSender {
     }
 
     /**
-     * Pauses sending after a refusal, and shrinks the window if the proposers are overloaded. Returns when sending may
-     * continue.
+     * Pauses sending after a refusal, and shrinks the window if the proposers are overloaded. Returns the time at which
+     * sending may continue.
      */
     long holdOff(RefusalReason reason, long nowNanos) {
         window.onRefused(nowNanos, resendTimeout.srttNanos(), reason == RefusalReason.OVERLOADED);
@@ -100,7 +103,8 @@ final class BlockSender {
     /**
      * Resends blocks that should have been delivered by now.
      *
-     * @param everything whether to resend blocks up to {@link #RESEND_BURST_BYTES}, and not only the oldest block
+     * @param everything true to resend as many blocks as {@link #RESEND_BURST_BYTES} allows; false to resend only the
+     *     oldest block
      */
     void resend(boolean everything, long nowNanos, Effects effects) {
         long bytesMax = everything ? RESEND_BURST_BYTES : 1;
@@ -127,8 +131,8 @@ final class BlockSender {
     }
 
     /**
-     * Resends the refused blocks and then sends waiting values, as far as the send window and the session's window
-     * allow.
+     * Resends the refused blocks, and then sends waiting values. Two windows limit the values in flight: this lane's
+     * {@link SendWindow}, and the window that the session was granted when it opened.
      */
     void send(SessionId session, int sessionWindow, int blockBytesMax, long nowNanos, Effects effects) {
         if (!window.isOpen(nowNanos)) {
@@ -151,13 +155,13 @@ final class BlockSender {
             onTheWay += block.waiting || block.buffered ? 0 : block.count - block.delivered;
         }
         refusedWait = false;
-        // If the answer to a resend cannot come before the deadline, the resend would only change the outcome from
-        // refused to unknown.
+        // Do not resend if the answer cannot arrive before the value's deadline. Such a resend would only turn the
+        // outcome "refused" into the outcome "unknown".
         boolean tooLate = isTooLate(nowNanos);
         for (Block block : outstanding.blocks()) {
             if (block.waiting && !block.isRejected()) {
-                // The oldest block is sent even if the window is full, because later blocks may be decided already, in
-                // part or whole, and cannot be delivered without the oldest block.
+                // Send the oldest block even if the window is full. Later blocks may already be partly or wholly
+                // decided, and they cannot be delivered without the oldest block.
                 boolean oldest = block == outstanding.blocks().peekFirst();
                 boolean narrow = !oldest && onTheWay > 0 && onTheWay + block.count > window.values();
                 if (narrow || tooLate && block.isCertainlyNotSubmitted()) {
@@ -195,7 +199,10 @@ final class BlockSender {
         timer.sent(nowNanos);
     }
 
-    /** Returns when the pause after a refusal ends, if values wait to be sent; {@link Long#MAX_VALUE} otherwise. */
+    /**
+     * Returns the time at which the pause after a refusal ends. Returns {@link Long#MAX_VALUE} if there is no pause, or
+     * if no values wait to be sent.
+     */
     long nextDeadlineNanos(long lastRoundNanos) {
         boolean waits = refusedWait || outstanding.waitingValues() > 0;
         return waits && window.closedUntilNanos() > lastRoundNanos ? window.closedUntilNanos() : Long.MAX_VALUE;

@@ -51,9 +51,9 @@ import org.jspecify.annotations.Nullable;
  * order in which they were submitted. There is no order between lanes. A value is identified by its lane and its
  * <i>serial</i>. The serials of a lane count from 1 without a gap, across sessions.
  *
- * <p>A client that was given no value for {@link ClientSettings#idleNanos} leaves. It closes its sessions, and its
- * learner deregisters, so that acceptors stop sending it the votes for other clients' values. The client returns when
- * it is given the next value.
+ * <p>A client <i>leaves</i> when {@link ClientSettings#idleNanos} have passed without a new value. The client closes
+ * its sessions, and its learner deregisters, so that acceptors stop sending it the votes for other clients' values. The
+ * client returns when it is given the next value.
  */
 public final class Client implements Role {
 
@@ -80,8 +80,9 @@ public final class Client implements Role {
     private boolean away;
     private boolean follows;
     /**
-     * Whether lanes without a session should open a session. After an idle client has left, this is false until the
-     * next value is submitted, because reads need no session.
+     * Whether lanes without a session should open a session. The flag is cleared when an idle client closes its
+     * sessions, and is set again by the next submitted value. A read does not set the flag, because reads need no
+     * session.
      */
     private boolean submits = true;
     private long usedNanos;
@@ -145,9 +146,9 @@ public final class Client implements Role {
     }
 
     /**
-     * Sets whether the application follows the log, which means that it reads every instance. If so, every instance
-     * from {@link #next} on is output as {@link Decided}. If the learner has to restart, {@link LearnerStarted} says
-     * where the output continues. A client whose application follows the log keeps its sessions even when idle.
+     * Sets whether the application follows the log, which means that it reads every instance. The client then outputs
+     * every instance from {@link #next} on as {@link Decided}. If the learner has to restart, {@link LearnerStarted}
+     * says where the output continues. A client whose application follows the log keeps its sessions even when idle.
      */
     public void follow(boolean followed) {
         follows = followed;
@@ -165,8 +166,8 @@ public final class Client implements Role {
     }
 
     /**
-     * Takes either all of the values or none. The values are sent at the end of the round, and each value gets its
-     * outcome as a {@link ClientOutput}.
+     * Submits values. The client takes either all of the values or none. The values are sent at the end of the round,
+     * and each value gets its outcome as a {@link ClientOutput}.
      *
      * @param lane the lane, from 0
      * @param values the values in order, at least one; the caller must not change them afterwards
@@ -176,9 +177,9 @@ public final class Client implements Role {
     }
 
     /**
-     * Takes a value with an idempotency key, and sends it at the end of the round. If the log still remembers a value
-     * that was delivered under this key, the outcome is the position of that value, or a refusal if the two values
-     * differ.
+     * Takes a value with an idempotency key, and sends it at the end of the round. The log may still remember an
+     * earlier value that was delivered under this key. If the two values are equal, the outcome is the position of the
+     * earlier value. If they differ, the new value is refused.
      *
      * @param lane the lane, from 0
      * @param value the value; the caller must not change it afterwards
@@ -204,8 +205,8 @@ public final class Client implements Role {
     }
 
     /**
-     * Starts a read that must see everything delivered anywhere before now. A {@link ReadPoint} with the returned
-     * number follows, unless the client's learner has to stop first.
+     * Starts a read that must see everything delivered anywhere before now. Returns the number of the read. The client
+     * later outputs a {@link ReadPoint} with that number, unless the client's learner has to stop first.
      */
     public long askReadPoint(long nowNanos) {
         use(nowNanos);
@@ -408,7 +409,7 @@ public final class Client implements Role {
             }
             case LearnerNotice notice -> effects.output(notice);
             case ReadPoint point -> effects.output(point);
-            // The learner inside a client stores nothing, takes nothing from other learners, and is asked for no trim.
+            // A client's learner stores nothing, copies nothing from other learners, and is never asked to trim.
             case LearnerSnapshot unused -> {}
             case LearnerRestored unused -> {}
             case TrimOutcome unused -> {}
@@ -467,8 +468,8 @@ public final class Client implements Role {
     }
 
     /**
-     * Gives up all sessions, because without a learner the client cannot see their outcomes. A new learner is started
-     * later, and skips the instances that are decided by then.
+     * Gives up all sessions, because without a learner the client cannot see the outcomes of its values. A new learner
+     * is started later, and skips the instances that are decided by then.
      */
     private void onLearnerStopped(long nowNanos, Effects effects) {
         learnerStarted = false;

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 class ClientRules {
 
     /**
-     * Returns why undelivered values are refused; null if their outcome is unknown. Values are refused only if it is
-     * certain that they are never delivered, because any other value may still be decided (rule S8).
+     * Returns the reason for refusing undelivered values, or null to report their outcome as unknown. Values are
+     * refused only if they will certainly never be delivered. Any other value may still be decided (rule S8).
      *
      * @param certain why the values will certainly never be delivered; null if they may still be delivered
      */
@@ -20,10 +20,10 @@ class ClientRules {
     }
 
     /**
-     * Returns the instance to report for a value with an idempotency key. It is the instance in which the key's value
-     * was first delivered, which may be much earlier (rule S9).
+     * Returns the instance to report for a value with an idempotency key. That is the instance in which a value was
+     * first delivered under the key, which may be much earlier than {@code turn} (rule S9).
      *
-     * @param turn the instance in which the session reached the number of the newly submitted value
+     * @param turn the instance in which the newly submitted value would be delivered if its key were new
      */
     long instanceOfKey(long deliveredAt, long turn) {
         return deliveredAt;

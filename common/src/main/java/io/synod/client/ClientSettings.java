@@ -15,22 +15,22 @@ import io.synod.role.SettingRange;
  * @param proposer the id of the proposer to begin with
  * @param lanes how many sessions to have at once; each session belongs to a lane, which has its own order of values and
  *     its own window
- * @param window how many values a lane may have sent that are not delivered yet; at most the window of
+ * @param window the most values of a lane that are sent but not yet delivered; this limit must not exceed the window of
  *     {@link SessionLimits#FLOOR}
- * @param windowBytes how many bytes a lane may have sent that are not delivered yet; one block may exceed this limit
- * @param queueValuesMax how many values a lane may have waiting for room in the window
- * @param queueBytesMax how many bytes a lane may have waiting; a single value may exceed this limit
+ * @param windowBytes the most bytes of a lane that are sent but not yet delivered; one block may exceed this limit
+ * @param queueValuesMax the most values of a lane that may wait for room in the window
+ * @param queueBytesMax the most bytes of a lane that may wait for room; a single value may exceed this limit
  * @param blockBytesMax how many bytes a block of several values may have, so that its message fits into a datagram;
  *     links allow {@linkplain io.synod.role.Links#batchBytes larger blocks}
  * @param valueBytesMax how many bytes a value may have
  * @param deadlineNanos how long a value waits for its outcome at most; {@link Long#MAX_VALUE} for no limit
- * @param idleNanos after how long without a value the client closes its sessions and deregisters;
- *     {@link Long#MAX_VALUE} for never
+ * @param idleNanos how long the client may be idle before it closes its sessions and deregisters from the acceptors;
+ *     {@link Long#MAX_VALUE} for no limit
  * @param resendNanosMin the shortest time before something is sent again
  * @param resendNanosMax the longest time before something is sent again
- * @param locates whether the client asks a configured learner for a value's index when it cannot know the index itself;
- *     the value's outcome then waits for the answer
- * @param leaderTimeoutNanos after how long without a leader's heartbeat the proposers elect a new leader
+ * @param locates whether the client asks one of the cluster's learners for a value's index in its instance, if the
+ *     client's own learner cannot know that index. The value's outcome then waits for the answer
+ * @param leaderTimeoutNanos how long a leader may be silent before the proposers elect a new leader
  */
 public record ClientSettings(
         ClusterLayout layout,
@@ -115,7 +115,7 @@ public record ClientSettings(
                 leaderTimeoutNanos);
     }
 
-    /** Returns a copy with new limits on the values and bytes that each lane has sent but that are not delivered. */
+    /** Returns a copy with new limits on each lane's values and bytes that are sent but not yet delivered. */
     public ClientSettings withWindow(int values, long bytes) {
         return new ClientSettings(layout, learner, proposer, lanes, values, bytes, queueValuesMax, queueBytesMax,
                 blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax, locates,

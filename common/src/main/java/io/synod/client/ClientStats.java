@@ -12,8 +12,8 @@ package io.synod.client;
  * @param resent values that were sent again; a value counts once for each resend
  * @param timeouts resend timeouts
  * @param refusals {@code Submit} messages that a proposer refused
- * @param proposerMoves how often the client chose a proposer anew, because its proposer was silent or the leader
- *     changed
+ * @param proposerMoves how often the client had to choose a proposer again, because the chosen proposer was silent or
+ *     the leader changed
  * @param sessionsLost sessions that ended, or were given up, while the client still wanted them
  */
 public record ClientStats(

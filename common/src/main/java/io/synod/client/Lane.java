@@ -162,8 +162,8 @@ final class Lane {
     }
 
     /**
-     * Refuses the waiting appends, because the client's learner has restarted in another log. No session is open at
-     * that point, so every value without an outcome is still waiting to be sent.
+     * Refuses the waiting atomic appends to streams, because the client's learner has restarted in another log. No
+     * session is open at that point, so every value without an outcome is still waiting to be sent.
      */
     void onOtherLog(Effects effects) {
         if (outstanding.blocks().isEmpty()) {
@@ -196,8 +196,9 @@ final class Lane {
     }
 
     /**
-     * Asks a configured learner for a fact that the client's own learner cannot know: the index of a run's first value,
-     * or which value was delivered under the run's idempotency key. Returns null if there is nothing to ask.
+     * Asks one of the cluster's learners about a run of delivered values, if the client's own learner cannot know the
+     * answer. The question is either the index of the run's first value, or which value was delivered under the run's
+     * idempotency key. Returns null if there is nothing to ask.
      */
     private Locator.@Nullable Question ask(Run run, long instance, LogId logId, long nowNanos) {
         ValueKey key = outstanding.nextKey();
@@ -222,7 +223,10 @@ final class Lane {
                         Math.min(nowNanos, outstanding.oldestNanos()) + settings.deadlineNanos());
     }
 
-    /** Records that values were decided, and that learners buffer them until the lower numbers are decided too. */
+    /**
+     * Records that values were decided out of order. Learners buffer such values until the session's earlier values are
+     * decided too.
+     */
     void onBuffered(long firstNumber, int count, long nowNanos) {
         if (outstanding.buffer(firstNumber, count, nowNanos)) {
             sender.onBuffered();
@@ -273,8 +277,8 @@ final class Lane {
     }
 
     /**
-     * Postpones the resend timer, because the oldest block's timeout begins only when the link has carried the block to
-     * the proposer.
+     * Postpones the resend timer if the oldest block was delayed in the link to the proposer. The block's timeout
+     * begins only when the link has delivered the block.
      */
     private void waitForLink(long nowNanos) {
         Block head = outstanding.blocks().peekFirst();
@@ -301,9 +305,9 @@ final class Lane {
     }
 
     /**
-     * Resends the blocks that should have been delivered by now. Most timeouts resend only the oldest block. That is
-     * enough if only that block was lost, and otherwise its delivery reveals the other losses. Some timeouts, and a
-     * change of proposer, resend all blocks.
+     * Resends the blocks that should have been delivered by now. Most timeouts resend only the oldest block. If other
+     * blocks were lost too, the delivery of the oldest block reveals those losses. All blocks are resent, up to a limit
+     * in bytes, after a change of proposer and at the timeouts that {@link ResendTimer#isTimeForAll} selects.
      */
     private void onTimeout(boolean timedOut, boolean moved, long nowNanos, Effects effects) {
         if (!timedOut) {

@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks configured learners for facts that the learner inside this client cannot know: the index of a {@code Run}'s
+ * Asks the cluster's learners for facts that the learner inside this client cannot know: the index of a {@code Run}'s
  * first value, and which value was delivered under an idempotency key. Each question is repeated after growing waits,
  * for a bounded time. If no answer comes, the result is unknown.
  */
@@ -31,7 +31,7 @@ final class Locator {
     private static final long NEVER = Long.MAX_VALUE;
 
     /**
-     * Where the value of a key was delivered.
+     * The position at which a value was delivered under an idempotency key.
      *
      * @param value the digest of the value
      */
@@ -104,8 +104,8 @@ final class Locator {
     }
 
     /**
-     * Asks, until {@code giveUpNanos}, which value was delivered under a key. It is called when the session has reached
-     * the number of a value with that key.
+     * Asks which value was delivered under a key, and repeats the question until {@code giveUpNanos}. The lane calls
+     * this method when its own value with that key is decided and is next in the session's order.
      */
     Question askKey(
             LogId logId, long instance, SessionId session, long number, Digest key, long nowNanos, long giveUpNanos) {
@@ -143,7 +143,7 @@ final class Locator {
     }
 
     /**
-     * Gives up the questions about logs other than the present one, because no learner answers such questions any more.
+     * Gives up every question that is not about the log {@code present}. No learner answers such questions any more.
      */
     void useLog(LogId present) {
         open.values().removeIf(question -> {
@@ -168,7 +168,7 @@ final class Locator {
             }
             if (nowNanos >= question.nextNanos) {
                 if (question.nextNanos != question.askedNanos) {
-                    // The question is repeated, so the learner was silent. All repeats of a round go to the next one.
+                    // The learner has not answered this question. Send all repeats of this round to the next learner.
                     learner = (askedLast + 1) % learners.size();
                 }
                 send(question, nowNanos, effects);

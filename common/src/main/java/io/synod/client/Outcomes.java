@@ -6,10 +6,10 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Outputs the outcomes of a lane in the order of the serials, and counts them. While a learner is being asked for an
- * outcome's index, that outcome and all later outcomes are deferred. {@link Locator} bounds that wait. A value with an
- * idempotency key may have been delivered elsewhere in the log, so its outcome depends on a learner's answer. Other
- * outcomes do not wait for that answer.
+ * Outputs the outcomes of a lane in the order of the serials, and counts them. Sometimes the client must ask a learner
+ * for a value's index in its instance. That value's outcome and all later outcomes then wait for the answer.
+ * {@link Locator} bounds that wait. A value with an idempotency key may have been delivered elsewhere in the log, so
+ * its outcome depends on a learner's answer. Other outcomes do not wait for that answer.
  */
 final class Outcomes {
 
@@ -40,7 +40,7 @@ final class Outcomes {
     /**
      * Outputs an outcome as soon as a learner has supplied its index, or the client has stopped asking for the index.
      *
-     * @param offset how many places the outcome's first value comes after the value whose index was asked for
+     * @param offset the distance from the value that the question is about to the outcome's first value
      */
     void giveLocated(ClientOutput.Decided outcome, Locator.Question question, int offset, Effects effects) {
         deferred.addLast(new Deferred(outcome, question, offset));
@@ -115,8 +115,9 @@ final class Outcomes {
 
     /**
      * Derives the outcome of a value with a key from the learner's answer, which says where the key's value was
-     * delivered. The answer counts if it names the instance in which the session reached this value, or an earlier
-     * instance. If it names a later instance, the key was forgotten in between, and this value's outcome is unknown.
+     * delivered. That instance is compared with the instance in which this value would be delivered if its key were
+     * new. If the answer names the same or an earlier instance, the answer counts. If it names a later instance,
+     * learners have forgotten the key in between, and this value's outcome is unknown.
      */
     private ClientOutput judged(Keyed keyed) {
         ClientOutput.Decided outcome = keyed.outcome;

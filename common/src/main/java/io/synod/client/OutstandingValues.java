@@ -11,21 +11,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values of one lane that have no outcome yet. A value first waits, and is then <i>sealed</i>: it is encoded into a
- * block and gets its number in the session. Serials continue across the lane's sessions, while numbers begin at 1 in
- * each session. Outcomes are given in the order of the serials, so the serials without an outcome are always the
- * highest ones.
+ * block and gets its number in the session. Each value also has a <i>serial</i>. Serials continue across the lane's
+ * sessions, while numbers begin at 1 in each session. Outcomes are given in the order of the serials, so the values
+ * without an outcome always have the highest serials.
  */
 final class OutstandingValues {
 
     private static final int BYTES_EXPECTED = 1 << 16;
 
     /**
-     * The position of a delivered run.
+     * The position of a run, which is a group of consecutive values that are delivered together.
      *
      * @param session the run's session
-     * @param instance the instance in which the session reached the run's numbers
+     * @param instance the instance in which the run became deliverable, in the order of its session
      * @param firstIndex the index of the run's first value; below 0 if the index is not known
-     * @param question the question that a configured learner was asked about the run; null if there was nothing to ask
+     * @param question the question about the run that was sent to one of the cluster's learners; null if there was
+     *     nothing to ask
      */
     record Place(SessionId session, long instance, int firstIndex, Locator.@Nullable Question question) {}
 
@@ -61,7 +62,7 @@ final class OutstandingValues {
         this.outcomes = new Outcomes(rules, counters);
     }
 
-    /** Takes the values of a submit call and returns the serial of the first. */
+    /** Takes the values of a submit call and returns the serial of the first value. */
     long take(List<Bytes> values, @Nullable ValueKey key, long bytes, long nowNanos) {
         Submission submission = new Submission(nextSerial, values, key, nowNanos);
         submissions.addLast(submission);
@@ -207,7 +208,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Records that values were decided, and that learners buffer them until the lower numbers are decided too.
+     * Records that values were decided out of order. Learners buffer such values until the session's earlier values are
+     * decided too.
      *
      * @return whether the values include a block that was not yet known to be decided
      */
@@ -230,8 +232,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Gives an outcome to the next delivered values, up to the end of their submit call, and returns how many values it
-     * handled.
+     * Gives an outcome to the next delivered values, and returns how many values were handled. The outcome covers the
+     * values of only one submit call.
      */
     private int complete(Block block, int most, Place place, int offset, long nowNanos, Effects effects) {
         Submission submission = submissions.peekFirst();
@@ -290,9 +292,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Refuses all values in blocks, and reuses their numbers for the next values. It is called only when it is certain
-     * that no send of any block reached the log. That certainty also covers the values whose deadline has not passed,
-     * so they are refused too.
+     * Refuses all values in blocks, and reuses their numbers for the next values. The caller must be certain that no
+     * block has reached the log. Even the values whose deadline has not passed are refused.
      */
     private void withdraw(SessionId session, Effects effects) {
         nextNumber = blocks.getFirst().firstNumber;
@@ -330,8 +331,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Gives an outcome to the values of a block that have no outcome yet and whose serials are below {@code endSerial}.
-     * The values are refused for {@code reason}, or their outcome is unknown if {@code reason} is null.
+     * Gives an outcome to a block's values with serials below {@code endSerial}. Values that already have an outcome
+     * are skipped. The outcome is a refusal for {@code reason}, or unknown if {@code reason} is null.
      */
     private void settle(
             Block block, long endSerial, @Nullable RefusalReason reason, SessionId session, Effects effects) {
@@ -352,8 +353,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Refuses the values that are not in a block and have a serial below {@code endSerial}, which must be the end of a
-     * submit call.
+     * Refuses the waiting values, which are not in a block yet, if their serials are below {@code endSerial}. That
+     * limit must not fall inside the values of one submit call.
      */
     private void refuseWaiting(long endSerial, Effects effects) {
         Submission submission = waiting.peekFirst();
@@ -370,9 +371,9 @@ final class OutstandingValues {
     }
 
     /**
-     * Refuses the waiting appends after the client has changed to another log. An append may name positions of the
-     * former log, and the new log may not support streams (rules T11, T12). Outcomes must keep their order, so all
-     * waiting values before the last append are refused too.
+     * Refuses the waiting atomic appends to streams after the client has changed to another log. An append may name
+     * positions of the former log, and the new log may not support streams (rules T11, T12). Outcomes must keep their
+     * order, so all waiting values before the last append are refused too.
      */
     void refuseWaitingAppends(Effects effects) {
         long endSerial = 0;

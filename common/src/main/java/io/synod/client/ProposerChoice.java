@@ -15,10 +15,10 @@ import io.synod.role.Links;
 import java.util.Arrays;
 
 /**
- * Chooses the proposer that the client sends to. It follows the leader that the proposers' hints and the acceptors'
- * beacons name, and chooses another proposer when the chosen one is silent. A silent proposer is then avoided for a
- * while, because it may be the leader and yet be out of this client's reach. The client returns to that proposer at
- * once if it is newly elected.
+ * Chooses the proposer that the client sends to. The client prefers the leader, which it learns from the proposers'
+ * hints and the acceptors' beacons. If the chosen proposer is silent, the client changes to another proposer. The
+ * silent proposer is then avoided for a while, because it may be the leader and yet be out of this client's reach. If
+ * the silent proposer wins a new election, the client returns to it at once.
  */
 final class ProposerChoice {
 
@@ -38,8 +38,8 @@ final class ProposerChoice {
 
     /**
      * @param first the id of the proposer to begin with
-     * @param leaderTimeoutNanos a leader that an acceptor has not heard for this long no longer counts as the leader.
-     *     The client changes to another proposer after a silence of at least half this time
+     * @param leaderTimeoutNanos the client ignores the leader that a beacon names if the acceptor has not heard that
+     *     leader for this long. The client gives up a silent proposer only after at least half this time
      */
     ProposerChoice(ClusterLayout layout, int first, long leaderTimeoutNanos) {
         this.layout = layout;
@@ -73,11 +73,11 @@ final class ProposerChoice {
      * Returns the earliest time at which to resend a block that was given to a link. The result is {@code nowNanos} or
      * earlier if the block may be resent now, or if links are not used.
      *
-     * @param bytes how many bytes the lane has sent that are not delivered
+     * @param bytes how many of the lane's bytes are sent but not yet delivered
      */
     long heldUntilNanos(LinkWait wait, Block block, long answerNanos, long bytes, long nowNanos) {
-        // The bytes must travel from the leader to each acceptor, perhaps over one network line, and then from one
-        // acceptor to the client.
+        // The bytes must travel from the leader to each acceptor, perhaps all over the same network connection, and
+        // then from one acceptor to the client.
         long onward = bytes * (layout.acceptors() + 1);
         return links.areUsed() ? wait.dueNanos(links.to(node()), block.lastSentNanos, answerNanos, onward, nowNanos)
                 : nowNanos;
@@ -128,8 +128,9 @@ final class ProposerChoice {
     }
 
     /**
-     * Returns how often the client has chosen a proposer because of silence or of a new leader. A new ballot of the
-     * same proposer counts too. Whenever this count rises, the outstanding blocks must be resent.
+     * Returns how often the client had to choose a proposer again, because the chosen proposer was silent or a new
+     * leader was elected. A leader that is elected again with a new ballot counts as a new leader. Whenever this count
+     * rises, the outstanding blocks must be resent.
      */
     long moves() {
         return moves;
@@ -156,8 +157,8 @@ final class ProposerChoice {
     }
 
     /**
-     * Handles a refused {@link Submit}. After the pause that follows each refusal, the client resends to the leader
-     * that the proposer named, or to the next proposer if there is no leader.
+     * Handles a refused {@link Submit}. The client pauses after each refusal, and then resends to the leader that the
+     * refusal names. If there is no leader, the client resends to the next proposer.
      */
     void onRefused(int from, SubmitRefused.Reason reason, int leaderId, long nowNanos) {
         if (from != current) {
@@ -184,9 +185,9 @@ final class ProposerChoice {
         boolean first = leaderBallot.equals(Ballot.NONE);
         leaderBallot = ballot;
         leader = ballot.proposerId();
-        // Choose a new leader even if that proposer was silent before, because it was not the leader then. Resend even
-        // if the new leader is already the chosen proposer, because it has forgotten the values that it received before
-        // this ballot.
+        // Change to a newly elected leader even if that proposer was silent before, because it did not lead then. If
+        // the new leader is already the chosen proposer, call moveTo anyway to cause a resend. The leader has forgotten
+        // the values that it received before this ballot.
         if (leader != current || !first) {
             moveTo(leader, nowNanos);
         }

@@ -19,8 +19,8 @@ public enum RefusalReason {
     MALFORMED,
     /**
      * The value was not sent before its deadline, because no session was open or the window was full. This reason is
-     * also given when the client changes to another log, to the waiting appends and to the values that wait before them
-     * (rule T11).
+     * also used when the client changes to another log. The client then refuses its waiting appends to streams, and the
+     * values that wait ahead of those appends (rule T11).
      */
     NOT_SENT,
     /**
@@ -30,7 +30,10 @@ public enum RefusalReason {
     SESSION_ENDED,
     /** A different value was already delivered under the value's idempotency key. */
     KEY_OF_ANOTHER_VALUE,
-    /** The value is an append, and one of its conditions failed or one of its consumers could not be moved. */
+    /**
+     * The value is an atomic append to streams that could not take effect. Either a condition of the append failed, or
+     * the append could not move a consumer's stored position.
+     */
     CONFLICT,
 
     /** The client did not take the value, because too many values were already waiting. */

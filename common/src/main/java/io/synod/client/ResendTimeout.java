@@ -32,13 +32,14 @@ final class ResendTimeout {
     }
 
     /**
-     * Returns how long to wait before a resend, after {@code timeouts} timeouts in a row. An overloaded proposer says
-     * that it is overloaded, so the client at first assumes that silence means a lost message, and the waits after the
-     * first timeout are short. The waits double, up to the upper bound, only after the silence has lasted for seconds.
+     * Returns how long to wait before a resend, after {@code timeouts} timeouts in a row. An overloaded proposer
+     * answers with a refusal, so silence more likely means a lost message. The waits therefore stay short for the first
+     * {@link #PROBES} timeouts. Only when the silence has lasted for seconds do the waits double all the way to the
+     * upper bound.
      */
     long nanosAfter(int timeouts) {
-        // Wait longer while no round trip has been measured. The first send may be delayed by a node's challenge to a
-        // new client, by a cold start or by a distant network.
+        // Wait longer while no round trip has been measured. The first send may be delayed by a cold start, by a
+        // distant network, or by the handshake in which a node verifies a new client's address.
         long rto = roundTrip.isMeasured() ? roundTrip.rtoNanos() : 4 * nanosMin;
         long bounded = Math.clamp(rto, nanosMin, nanosMax);
         if (timeouts > 0 && timeouts <= PROBES) {

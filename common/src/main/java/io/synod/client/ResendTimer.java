@@ -19,7 +19,7 @@ final class ResendTimer {
         this.resendTimeout = resendTimeout;
     }
 
-    /** Returns when the timer is due; {@link Long#MAX_VALUE} while the timer is stopped. */
+    /** Returns the time at which the timer is due; {@link Long#MAX_VALUE} while the timer is stopped. */
     long dueNanos() {
         return dueNanos;
     }
@@ -65,8 +65,8 @@ final class ResendTimer {
     }
 
     /**
-     * Whether to resend all blocks, and not only the oldest block. That is so while no timeout is counted, and at the
-     * second timeout in a row, the fourth, the eighth, and so on.
+     * Whether to resend all blocks, and not only the oldest block. The result is true before the first timeout. It is
+     * also true when the number of timeouts in a row is 2, 4, 8, or a higher power of two.
      */
     boolean isTimeForAll() {
         return timeouts <= 0 || timeouts > 1 && Integer.bitCount(timeouts) == 1;

@@ -43,7 +43,7 @@ final class SendWindow {
         waitNanos = WAIT_NANOS_MIN;
     }
 
-    /** Records a refusal. All refusals within one round trip count as one. */
+    /** Records a refusal. All refusals within one round trip count as a single refusal. */
     void onRefused(long nowNanos, long roundTripNanos, boolean overloaded) {
         if (lastCutNanos != Long.MIN_VALUE && nowNanos - lastCutNanos < Math.max(roundTripNanos, waitNanos / 2)) {
             return;

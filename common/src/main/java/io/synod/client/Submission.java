@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of one submit call. This object drops its reference to the values as soon as all are encoded into blocks.
+ * The values of one submit call. This object drops its reference to the values as soon as all values are encoded into
+ * blocks.
  */
 final class Submission {
 
@@ -13,7 +14,7 @@ final class Submission {
     final int count;
     final long submittedNanos;
 
-    /** The idempotency key of a single value; null if there is no key. */
+    /** The idempotency key; null if there is no key. A submit call with a key has only one value. */
     final @Nullable ValueKey key;
 
     private List<Bytes> values;

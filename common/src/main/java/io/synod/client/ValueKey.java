@@ -6,8 +6,8 @@ import io.synod.protocol.entry.QuotedKey;
 import io.synod.protocol.stream.AtomicAppend;
 
 /**
- * The idempotency key of a value. The value is delivered once under its key, however often and by however many clients
- * it is submitted.
+ * The idempotency key of a value. The value is delivered once under its key, even if it is submitted many times or by
+ * several clients.
  *
  * @param key the key in the form that the log entry stores ({@link QuotedKey}), 1 to
  *     {@link io.synod.protocol.ProtocolLimits#KEY_BYTES_MAX} bytes

@@ -25,8 +25,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client node in this process. It consists of a socket at a port that the system chooses, a node, and the node's
- * loop. Closing the client node lets its role send its last messages, and then closes the socket. Thread-safe.
+ * A client node in this process. It bundles a {@link Node}, the node's event loop, and a socket at a port that the
+ * system chooses. On {@link #close}, the node's role sends its last messages, and then the socket is closed.
+ * Thread-safe.
  */
 public final class ClientNode implements AutoCloseable {
 
@@ -95,7 +96,7 @@ public final class ClientNode implements AutoCloseable {
     /**
      * Creates a node that uses the given transport and does not run yet.
      *
-     * @param keys null for plain text
+     * @param keys the source of the keys that protect datagrams; null to send datagrams in plain text
      */
     public static ClientNode of(NodeSettings settings, @Nullable KeySource keys, Transport transport, Role role) {
         MemoryStorage storage = new MemoryStorage();
@@ -112,7 +113,7 @@ public final class ClientNode implements AutoCloseable {
         return new ClientNode(sinks, node, loop, new KeyFollower(keys, node, loop, new KeyFollower.Listener() {}));
     }
 
-    /** Gives the sink every output of the role from now on, on the loop's thread. */
+    /** Adds a sink that receives every output of the role from now on. The sink is called on the loop's thread. */
     public void addOutputs(OutputSink sink) {
         sinks.add(sink);
     }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, PeerAddress> addresses) {
 
-    /** The placeholder in a list of addresses for an id that no node has, such as the id of a removed member. */
+    /** Marks an unused id in a list of addresses, such as the id of a removed member. */
     public static final String FREE = "-";
 
     private static final String QUORUM = "paxos.quorum.";
@@ -193,8 +193,8 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
     /**
      * Returns how many learners must hold an instance before a nearly full acceptor trims it.
      *
-     * @param size the configured number; null for the default. The default is {@code trim}, or 1 if {@code trim} is
-     *     null too
+     * @param size the configured number of learners; null for the default. The default is {@code trim}, or 1 if
+     *     {@code trim} is null too
      * @param trim the size of the trim quorum; null for a majority
      */
     public int trimMin(@Nullable Integer size, @Nullable Integer trim) {
@@ -231,9 +231,9 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
     }
 
     /**
-     * Returns the number that identifies the cluster in every datagram. It is a hash of only the cluster's name and of
-     * whether the cluster consists of replicas, so no change of members alters the number. The number is the first 8
-     * bytes of a SHA-256. {@code docs/wire-format.md} specifies the input.
+     * Returns the number that identifies the cluster in every datagram. The number depends only on the cluster's name
+     * and on whether the cluster consists of replicas, so it stays the same when members change. The number is the
+     * first 8 bytes of a SHA-256. {@code docs/wire-format.md} specifies the input.
      */
     public long clusterId() {
         byte[] text = name.getBytes(StandardCharsets.UTF_8);

@@ -49,9 +49,9 @@ import org.jspecify.annotations.Nullable;
  *   synod.ca-file=ca.pem                  the file with the certificates to trust; if set, calls use HTTPS
  * </pre>
  *
- * Relative paths are resolved against the directory of the cluster file. Keys may also come from the environment, as
- * for a service ({@code PAXOS_SECURITY_KEYFILE}, {@code PAXOS_SECURITY_KEYS}). Without a file, the cluster has the
- * default size and uses the default ports of this host.
+ * Relative paths are resolved against the directory of the cluster file. The keys may also come from the same
+ * environment variables that a service reads ({@code PAXOS_SECURITY_KEYFILE}, {@code PAXOS_SECURITY_KEYS}). Without a
+ * file, the cluster has the default size and uses the default ports of this host.
  */
 public final class ClusterFile {
 
@@ -86,7 +86,7 @@ public final class ClusterFile {
         this.quorums = addresses.quorums(values.find(QUORUM_PHASE1), values.find(QUORUM_PHASE2));
         this.timing = ClusterTiming.of(values);
         // Only services can fill in a ${...} placeholder. If paxos.cluster.continues has a placeholder, a client
-        // ignores the property, because the new log tells the client which log it continues.
+        // ignores the property. The client then learns from the new log itself which former log is continued.
         boolean filledIn = values.named(CONTINUES.name()).stream().anyMatch(Setting::hasPlaceholder);
         this.continuation = filledIn ? null : continuation(values);
         values.named(HTTP).forEach(setting -> http.put(PropertyNames.uniform(setting.name()), httpAddress(setting)));
@@ -187,7 +187,7 @@ public final class ClusterFile {
     }
 
     /**
-     * Returns the value of a property, however the file spells its name; null if the property is not set.
+     * Returns the value of a property; null if the property is not set. The file may use any spelling of the name.
      *
      * @throws ConfigurationException if the value has a placeholder that only a service can fill in
      */
@@ -266,7 +266,7 @@ public final class ClusterFile {
         return members.number() <= 1 ? this : new ClusterFile(MemberSettings.replace(settings, this, members), folder);
     }
 
-    /** The id of the learner (or replica) that may trim; below 0 if none may. */
+    /** The id of the learner (or replica) that may trim the log; below 0 if no learner may trim. */
     public int trimmer() {
         Integer trimmer = number(TRIMMER);
         return trimmer == null ? 0 : trimmer;
@@ -315,8 +315,9 @@ public final class ClusterFile {
     }
 
     /**
-     * Returns the size of the largest value that a client sends, in bytes. If the file's limit is below the default, or
-     * is a placeholder that only services can fill in, the proposers enforce that limit and the client does not.
+     * Returns the size of the largest value that a client sends, in bytes. The file's limit may be below the default,
+     * or may be a placeholder that only services can fill in. In both cases the client leaves it to the proposers to
+     * enforce that limit.
      */
     private int valueBytesMax() {
         try {
@@ -351,8 +352,8 @@ public final class ClusterFile {
      * Returns the numeric address to bind a client's socket to. A socket at that address can reach all nodes, whether
      * they use IPv4, IPv6 or both.
      *
-     * @throws ConfigurationException if other hosts can reach that address, no keys are configured, and plain text is
-     *     not explicitly allowed
+     * @throws ConfigurationException if other hosts can reach that address and no keys are configured. The exception is
+     *     not thrown if the configuration explicitly allows plain text
      */
     public String bindAddress() {
         boolean ipv6 = hasIpv6();
@@ -378,9 +379,9 @@ public final class ClusterFile {
     }
 
     /**
-     * The keys that datagrams are sealed with; null for plain text.
+     * The keys that encrypt and authenticate datagrams; null if datagrams are sent in plain text.
      *
-     * @throws ConfigurationException if they cannot be read
+     * @throws ConfigurationException if the keys cannot be read
      */
     public @Nullable KeySource keys() {
         String file = setting(KEY_FILE);

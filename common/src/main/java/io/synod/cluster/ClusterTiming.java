@@ -22,8 +22,8 @@ public record ClusterTiming(Duration heartbeatInterval, Duration leaderTimeout, 
     public static final ClusterTiming USUAL = of(new PropertyValues(List.of(), false));
 
     /**
-     * The prefix of the environment variables that set a cluster's times. The variables apply when the cluster file is
-     * written, and not later.
+     * The prefix of the environment variables that set a cluster's times. The variables affect a cluster file only when
+     * that file is written; later changes to them have no effect on it.
      */
     public static final String ENVIRONMENT = "PAXOS_TIMING_";
 

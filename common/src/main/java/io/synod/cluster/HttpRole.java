@@ -8,7 +8,7 @@ public enum HttpRole {
     READER,
     /** May also submit values. */
     SUBMITTER,
-    /** May do everything, such as trim, make acceptors rejoin, store checkpoints and set log levels. */
+    /** May do everything, such as trimming, making acceptors rejoin, storing checkpoints and setting log levels. */
     OPERATOR;
 
     /** Returns whether this role has all the rights of the other role. */

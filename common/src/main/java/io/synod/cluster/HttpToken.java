@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of {@code paxos.security.tokens}, in the form {@code NAME:ROLE:HASH}, which grants a role to the holder of
- * an HTTP bearer token. A configuration never contains the token itself, but only its SHA-256, in hexadecimal or
- * Base64.
+ * One entry of {@code paxos.security.tokens}. The entry has the form {@code NAME:ROLE:HASH}, and grants a role to the
+ * holder of an HTTP bearer token. A configuration never contains the token itself, but only its SHA-256, in hexadecimal
+ * or Base64.
  *
  * <p>A fast hash is the right choice here. A slow hash (bcrypt, Argon2) makes guessing expensive, which matters for
  * passwords because people choose them from a small set. A token is 32 random bytes, so even the fastest guessing

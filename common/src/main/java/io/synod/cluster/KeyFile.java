@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Reads and formats the files that hold the keys with which datagrams are sealed. */
+/** Reads and formats the files that hold the keys for encrypting and authenticating datagrams. */
 public final class KeyFile {
 
     private static final int BYTES_MAX = 65_536;
@@ -44,9 +44,10 @@ public final class KeyFile {
     }
 
     /**
-     * Returns a fingerprint of each key, by which a client can check whether it has the cluster's keys. A fingerprint
-     * is the beginning of a hash of the client key. So a cluster key and its derived client key have the same
-     * fingerprint, and the fingerprint reveals neither key.
+     * Returns a fingerprint of each key, by which a client can check whether it has the cluster's keys. Clients hold
+     * client keys, which are derived from the nodes' cluster keys. A fingerprint is the first bytes of a hash of the
+     * client key. So a cluster key and its client key have the same fingerprint, and the fingerprint reveals neither
+     * key.
      */
     public static List<String> fingerprints(KeyRing ring) {
         return ring.keys().stream()

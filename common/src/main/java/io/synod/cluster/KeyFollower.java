@@ -16,7 +16,7 @@ public final class KeyFollower implements AutoCloseable {
 
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
 
-    /** Is notified when the keys in the file change or the file becomes unusable. By default its methods do nothing. */
+    /** A listener is told when the keys change or the key file becomes unusable. By default its methods do nothing. */
     public interface Listener {
 
         /** The node uses other keys from now on. */
@@ -63,7 +63,7 @@ public final class KeyFollower implements AutoCloseable {
         return ring;
     }
 
-    /** The id of the key that the node seals with; 0 for plain text. */
+    /** The id of the key with which the node encrypts its datagrams; 0 if the node sends plain text. */
     public int sendingId() {
         KeyRing inUse = ring;
         return inUse == null ? 0 : inUse.sending().id();

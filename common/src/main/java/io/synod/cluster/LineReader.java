@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LineReader {
 
-    /** Thrown for a line that is refused. All lines before it have been returned. */
+    /** Thrown for a line that is refused. All earlier lines have already been returned. */
     public static final class RefusedException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -119,8 +119,8 @@ public final class LineReader {
     }
 
     /**
-     * Looks for a byte-order mark, which may arrive in several reads. Waiting for its remaining bytes is safe, because
-     * no other text begins with a part of a mark.
+     * Looks for a byte-order mark, which may arrive in several reads. Waiting for the rest of the mark is safe, because
+     * any valid text that begins with the first byte of a mark is at least as long as that mark.
      */
     private void skipMark() throws IOException {
         int first = limit == 0 ? 0 : buffer[0] & 0xFF;
@@ -170,7 +170,7 @@ public final class LineReader {
     }
 
     /**
-     * Adds the last line, which needs no line end. If the whole input had no line feed, it is split at carriage
+     * Adds the last line, which needs no line end. In text mode, an input without any line feed is split at carriage
      * returns, which old Macs use as line ends.
      */
     private void endInput() {

@@ -12,7 +12,7 @@ public final class NearestName {
 
     /**
      * Returns the name with the smallest edit distance from the typed text, or null if even that name is too different.
-     * The distance may be at most two, or a quarter of the typed text's length if that is more.
+     * The largest allowed distance is two or a quarter of the typed text's length, whichever is greater.
      */
     public static @Nullable String among(Collection<String> names, String typed) {
         String best = null;

@@ -211,8 +211,8 @@ final class PlainYaml {
     }
 
     /**
-     * Returns the index of the quote that closes the quote at {@code from}, or the length of the text if it is not
-     * closed.
+     * Returns the index of the closing quote that matches the opening quote at {@code from}. Returns the length of the
+     * text if there is no closing quote.
      */
     private static int endOfQuotes(String text, int from) {
         char quote = text.charAt(from);

@@ -61,7 +61,7 @@ public final class PropertiesText {
         return settings;
     }
 
-    /** Returns whether a line continues on the next line, which it does if it ends in an odd number of backslashes. */
+    /** Returns whether a line ends in an odd number of backslashes, and so continues on the next line. */
     private static boolean continues(CharSequence line) {
         int backslashes = 0;
         while (backslashes < line.length() && line.charAt(line.length() - 1 - backslashes) == '\\') {

@@ -6,15 +6,15 @@ import java.util.TreeMap;
 
 /**
  * The names of all properties under {@code paxos}. Services, commands and applications may share one file, so each of
- * them must know all names. As in Spring, case, dashes and underscores make no difference.
+ * these programs must know all names. Names are compared as in Spring, which ignores case, dashes and underscores.
  */
 public final class PropertyNames {
 
     /** The property names, keyed by their {@link #uniform} form. */
     private static final Map<String, String> KNOWN = new TreeMap<>();
     /**
-     * The property names, keyed by only their letters and digits, because environment variables do not distinguish dots
-     * from dashes.
+     * The property names, for looking up environment variables. The key has only a name's letters and digits, because
+     * environment variables do not distinguish dots from dashes.
      */
     private static final Map<String, String> KNOWN_VARIABLES = new TreeMap<>();
 
@@ -45,7 +45,7 @@ public final class PropertyNames {
     /**
      * Returns the exception for an unknown property name. It suggests a similar name if there is one.
      *
-     * @param where where the name was found
+     * @param where the place at which the name was found, such as a line of a file
      */
     public static ConfigurationException unknown(String name, String where) {
         String near = NearestName.among(KNOWN_VARIABLES.keySet(), letters(withoutIndex(name)));

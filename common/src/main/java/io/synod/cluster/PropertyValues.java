@@ -70,8 +70,8 @@ public final class PropertyValues {
     }
 
     /**
-     * Returns the value that is set, or null if none is. A blank value counts as not set, unless the property is of
-     * type text.
+     * Returns the value that the user has set; null if the property is not set. A blank value counts as not set, unless
+     * the property is of type text.
      *
      * @throws ConfigurationException if the value is wrong
      */
@@ -97,7 +97,7 @@ public final class PropertyValues {
         return elements.isEmpty() ? null : List.copyOf(elements);
     }
 
-    /** Returns the text that is set under a name; null if none is. */
+    /** Returns the text that the user has set under a name; null if nothing is set under that name. */
     @Nullable
     String text(String name) {
         Setting setting = settings.get(PropertyNames.uniform(name));

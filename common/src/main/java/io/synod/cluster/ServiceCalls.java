@@ -51,8 +51,8 @@ public final class ServiceCalls {
     private final @Nullable Path tokenFile;
     private final @Nullable SSLContext tls;
     /**
-     * The factory is kept because the JDK reuses a connection only for a call with the same factory object, and an
-     * {@code SSLContext} returns a new factory each time.
+     * The socket factory for all TLS calls. The JDK reuses a connection only for a call with the same factory object.
+     * An {@code SSLContext} returns a new factory each time, so the factory is stored here.
      */
     private final @Nullable SSLSocketFactory sockets;
     private @Nullable HttpClient client;
@@ -221,7 +221,7 @@ public final class ServiceCalls {
      * Downloads the resource at a service's URL path into a new file.
      *
      * @param wait the read timeout
-     * @throws IOException if there is no response, its status is not 200, or it ends early
+     * @throws IOException if there is no response, if the status is not 200, or if the response ends early
      */
     public void download(PeerAddress service, String path, Path file, Duration wait) throws IOException {
         HttpURLConnection connection = open(service, path, wait);

@@ -4,8 +4,8 @@ package io.synod.cluster;
 public enum StorageKind {
 
     /**
-     * On disk. A node that restarts continues where it was, and an acceptor syncs each promise and vote before it sends
-     * it.
+     * On disk. A node that restarts continues where it was, and an acceptor syncs each promise or vote to disk before
+     * sending it.
      */
     DURABLE,
 

@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads text files as editors save them: in UTF-8 with or without a byte-order mark, or in UTF-16 with a mark, and with
- * any line ends. Text in another encoding is refused with its line number, so that it is not misread. Another encoding
- * is tolerated only inside a comment.
+ * Reads text files in the forms that editors save. A file may be in UTF-8 with or without a byte-order mark, or in
+ * UTF-16 with a mark. Any kind of line end is accepted. Text in another encoding is refused with its line number, so
+ * that it is not misread. Another encoding is tolerated only inside a comment.
  */
 public final class TextFile {
 

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A kind of value that a property has, with its bounds. Each kind accepts the spellings that Spring Boot accepts for
- * it.
+ * A kind of value that a property has, with its bounds. Each kind accepts the same spellings of a value as Spring Boot
+ * does.
  *
  * @param <T> the Java type of the values
  */
@@ -122,7 +122,9 @@ public sealed interface ValueType<T> {
         }
     }
 
-    /** A duration above 0, which may also be 0 if {@code zeroAllowed} is set. A bare number counts milliseconds. */
+    /**
+     * A duration. It must be above 0, or at least 0 if {@code zeroAllowed} is set. A bare number counts milliseconds.
+     */
     record Time(boolean zeroAllowed) implements ValueType<Duration> {
 
         private static final Pattern TEXT = Pattern.compile("([+-]?\\d+)(ns|us|ms|s|m|h|d|)");
@@ -160,7 +162,10 @@ public sealed interface ValueType<T> {
         }
     }
 
-    /** Parses a whole number. It may have a fraction of zero, because YAML turns {@code 1e6} into {@code 1000000.0}. */
+    /**
+     * Parses a whole number. The number may be written with a fractional part of zero, because YAML turns {@code 1e6}
+     * into {@code 1000000.0}.
+     */
     private static long whole(String name, String text) {
         String digits = text.replaceAll("\\s", "");
         try {

@@ -1,9 +1,9 @@
 package io.synod.proposer;
 
 /**
- * Limits how many bytes may be undecided, by additive increase and multiplicative decrease. While the window holds
- * proposals back, it grows by one batch each time a full window of bytes is decided. When an accept must be repeated,
- * the window shrinks by a third, at most once in a round trip.
+ * Limits how many bytes may be undecided, by additive increase and multiplicative decrease. The window grows by the
+ * size of one batch each time a full window of bytes is decided, but only while proposals have to wait for room in the
+ * window. When an accept must be repeated, the window shrinks by a third, at most once in a round trip.
  */
 final class CongestionWindow {
 
@@ -32,7 +32,10 @@ final class CongestionWindow {
         return (int) Math.min(instancesMax, Math.max(8, instancesMax * bytes / bytesMax));
     }
 
-    /** Records that a batch was decided. The window grows only if it has held proposals back ({@code limited}). */
+    /**
+     * Records that a batch was decided. The window grows only if {@code limited} is true, which means that a proposal
+     * had to wait for room in the window.
+     */
     void onDecided(int decidedBytes, boolean limited) {
         if (limited) {
             bytes = Math.min(bytesMax, bytes + Math.max(1, (long) stepBytes * decidedBytes / bytes));

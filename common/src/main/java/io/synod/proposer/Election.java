@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A proposer campaigns, after a random wait, once a phase-1 quorum of voting acceptors has not heard a leader for
  * the leader timeout. If an acceptor's promise rises during that wait, another proposer is campaigning, and this
- * proposer gives it one leader timeout to finish. Each preemption doubles the range of the random wait, up to a limit,
- * so that competing proposers settle on one leader (L1).
+ * proposer gives that rival one leader timeout to finish. Each preemption doubles the range of the random wait, up to a
+ * limit, so that competing proposers settle on one leader (rule L1).
  */
 final class Election {
 
@@ -51,8 +51,8 @@ final class Election {
     }
 
     /**
-     * Counts only the acceptors of these members from now on. Beacons of other acceptors are kept, in case those
-     * acceptors become members.
+     * Switches to the settings of a new membership. From now on, only the acceptors of that membership count towards a
+     * quorum. Beacons of other acceptors are kept, in case those acceptors become members.
      */
     void use(ProposerSettings members) {
         settings = members;
@@ -60,8 +60,8 @@ final class Election {
     }
 
     /**
-     * Takes the log id from the memberships if no log is known yet. After changes of members, too few of the acceptors
-     * that formed the log may be left to name it in their beacons.
+     * Adopts the log id that the memberships name, unless a log is already known. Beacons alone may never reveal the
+     * log id, because changes of members may have removed too many of the acceptors that formed the log.
      */
     void useLog(LogId known) {
         if (!logId.isKnown()) {
@@ -103,7 +103,7 @@ final class Election {
         }
     }
 
-    /** The log that a phase-1 quorum of beacons names. */
+    /** Returns the log that a phase-1 quorum of acceptors name in their beacons, or {@link LogId#UNKNOWN}. */
     private LogId commonLogId() {
         for (Received received : newest) {
             if (received != null && isNamedByQuorum(received.beacon.logId())) {
@@ -175,7 +175,10 @@ final class Election {
         return isVoting(received) && received.beacon.logId().equals(logId);
     }
 
-    /** Returns whether a higher ballot can still be drawn, which is so until a ballot has reached the maximum round. */
+    /**
+     * Returns whether a higher ballot is still possible. The result is false once this proposer has seen a ballot with
+     * the maximum round number.
+     */
     boolean hasRoundsLeft() {
         return highestSeen.round() < ProtocolLimits.ROUND_MAX;
     }
@@ -204,8 +207,10 @@ final class Election {
     /**
      * Returns whether the leader with the ballot {@code own} is still supported. An acceptor supports the leader while
      * its beacons say that it has recently heard this leader. The result is true if a phase-2 quorum supported the
-     * leader at some time within the last leader timeout. Without such a quorum the leader can decide nothing. With
-     * such a quorum, no other proposer can find a phase-1 quorum that hears no leader.
+     * leader at some time within the last leader timeout.
+     *
+     * <p>A leader without such a quorum can decide nothing. While the leader has such a quorum, every phase-1 quorum
+     * contains an acceptor that hears the leader. So no other proposer finds a reason to campaign.
      */
     boolean isSupported(Ballot own, long nowNanos) {
         int hearing = 0;
@@ -228,8 +233,8 @@ final class Election {
     }
 
     /**
-     * Returns the id of the other proposer that leads according to heartbeats and beacons; {@link LeaderHint#NOBODY} if
-     * there is none.
+     * Returns the id of the leader according to heartbeats and beacons. Returns {@link LeaderHint#NOBODY} if no leader
+     * is known, or if the known leader is this proposer.
      */
     int otherLeaderId(long nowNanos) {
         Ballot known = Time.within(leaderHeardNanos, nowNanos, timeoutNanos) ? leader : Ballot.NONE;
@@ -312,7 +317,7 @@ final class Election {
         return !Time.within(heardNanos(acceptor), nowNanos, timeoutNanos);
     }
 
-    /** The log that a phase-1 quorum of beacons named last, or {@link LogId#UNKNOWN}. */
+    /** The log that a phase-1 quorum of acceptors most recently named in their beacons, or {@link LogId#UNKNOWN}. */
     LogId logId() {
         return logId;
     }

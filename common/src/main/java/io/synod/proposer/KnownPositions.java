@@ -38,7 +38,10 @@ final class KnownPositions {
         return risen;
     }
 
-    /** The highest instance that any acceptor has trimmed. Only learners are sure to have the instances up to it. */
+    /**
+     * The highest instance that any acceptor has trimmed. The instances up to that point may now exist only on
+     * learners.
+     */
     long trimmed() {
         return Arrays.stream(trimPoints).max().orElse(0);
     }

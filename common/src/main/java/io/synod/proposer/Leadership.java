@@ -47,9 +47,9 @@ final class Leadership {
 
     private long fillThrough;
     /**
-     * Instances up to this one are filled with no-ops before any waiting value is proposed, so that new members take
-     * over soon. Acceptors that are full accept only no-ops in these instances, and they may be unable to trim until
-     * the new members have taken over (rule M25).
+     * The last instance that the leader fills with a no-op before it proposes any waiting value. The no-ops let new
+     * members take over soon. Values could block the change: an acceptor whose store is full accepts no-ops but refuses
+     * values, and it may be unable to trim until the new members have taken over (rule M25).
      */
     private long fillFirst;
     private long announcedWatermark;
@@ -89,8 +89,8 @@ final class Leadership {
     }
 
     /**
-     * Takes new memberships. Heartbeats go to the members of both the newest and the previous membership, so that all
-     * of them know the leader during a change.
+     * Updates the known memberships. Heartbeats go to the members of both the newest and the previous membership, so
+     * that all those members know the leader during a change.
      */
     void useMembers(Memberships memberships, @Nullable Membership present) {
         boolean newest = memberships.newest().equals(present);
@@ -107,8 +107,8 @@ final class Leadership {
     }
 
     /**
-     * Returns the recipients of heartbeats. The leader's own node is one of them only if it is a replica, which also
-     * hosts an acceptor and a learner.
+     * Returns the recipients of heartbeats. The leader's own node is a recipient only if that node is a replica,
+     * because a replica also hosts an acceptor and a learner.
      */
     private List<NodeId> heartbeatNodes(Set<NodeId> nodes) {
         if (!settings.layout().replicas()) {
@@ -154,8 +154,8 @@ final class Leadership {
     }
 
     /**
-     * Removes and returns the earliest membership that this leader proposed and knows to be decided, with its instance;
-     * null if there is none.
+     * Removes and returns the earliest membership that this leader proposed and knows to be decided. The key of the
+     * returned entry is the instance of the decision. Returns null if there is no such membership.
      */
     Map.@Nullable Entry<Long, LogEntry.Members> takeDecidedChange() {
         return changes.isEmpty() || changes.firstKey() > pipeline.watermark() ? null : changes.pollFirstEntry();
@@ -175,16 +175,16 @@ final class Leadership {
     }
 
     /**
-     * Passes a promise page to the reproposals, which run a phase 1 of their own for older instances. The caller has
-     * already given the page to the phase 1 that elected this leader.
+     * Passes a page of a promise to {@link Reproposals}, which runs a separate phase 1 for instances that are already
+     * decided. The caller has already given the page to the phase 1 that elected this leader.
      */
     void onPage(int acceptor, PromisePage page, long nowNanos) {
         reproposals.onPage(acceptor, page, nowNanos);
     }
 
     /**
-     * Returns the object that proposes instances of the previous membership again; null if there is no previous
-     * membership, or if the newest membership is not in effect yet.
+     * Returns the object that repeats proposals in the instances that the previous membership decided. Returns null if
+     * there is no previous membership, or if the newest membership is not in effect yet.
      */
     @Nullable
     FormerMembers former() {
@@ -253,8 +253,8 @@ final class Leadership {
     }
 
     /**
-     * Returns when the next heartbeat is due. It is due early if nothing is in flight and no heartbeat has announced
-     * the latest decision yet.
+     * Returns when the next heartbeat is due. The heartbeat comes sooner than usual if no proposal is in flight and no
+     * heartbeat has announced the latest decision yet.
      */
     private long nextHeartbeatNanos(long watermark) {
         if (heartbeatNanos == Time.NEVER) {
@@ -283,7 +283,8 @@ final class Leadership {
     }
 
     /**
-     * Proposes the waiting values, and then no-ops up to the highest accepted instance, as far as the window allows.
+     * Proposes the waiting values. Then fills the log with no-ops up to the highest instance that any acceptor has
+     * accepted. Both steps stop when the window is full.
      */
     private void proposeQueued(PhaseOne phaseOne, long nowNanos, Effects out) {
         if (pipeline.next() == 1) {

@@ -7,29 +7,29 @@ import java.util.Arrays;
 
 /**
  * Derives the log's time from the acceptors' wall clocks (rule C1). The log's time advances with this process's
- * monotonic clock. It is corrected forward when a majority of the acceptors' clocks are ahead of it, and backward when
- * a majority are behind it. So while all acceptors are heard, the log's time is the median of their clocks, and a
+ * monotonic clock. The time is corrected forward when a majority of the acceptors' clocks are ahead of it, and backward
+ * when a majority are behind it. So while all acceptors are heard, the log's time is the median of their clocks, and a
  * minority of wrong clocks cannot move it.
  */
 final class LogClock {
 
-    /** The log's time is first set only when the acceptors' clocks agree within this many milliseconds. */
+    /** The log's time stays unknown until the acceptors' clocks agree within this many milliseconds. */
     private static final long AGREEMENT_MILLIS = 1_000;
 
     /** For how long an acceptor's clock reading stays valid. */
     private static final long READING_NANOS = 2_000_000_000L;
 
     /**
-     * For how long after a clock reading the lower readings of the same acceptor are ignored. A reading may be lower
-     * only because the network delayed it.
+     * For this long after an acceptor's clock reading, further readings are ignored if they put that acceptor's clock
+     * further behind. A delay in the network can make a correct clock seem to be behind.
      */
     private static final long HIGHEST_NANOS = 500_000_000L;
 
     private static final long NANOS_A_MILLI = 1_000_000;
 
     /**
-     * By acceptor: how far its wall clock is ahead of this process's monotonic clock. The next array holds when that
-     * offset was measured.
+     * By acceptor: how far its wall clock is ahead of this process's monotonic clock. {@link #takenNanos} holds the
+     * time at which that offset was measured.
      */
     private final long[] offsetMillis = new long[Quorums.ACCEPTORS_MAX];
 

@@ -32,8 +32,8 @@ final class MemberChecks {
     }
 
     /**
-     * Returns why the membership {@code next}, which results from a change, must not be proposed now; null if it may
-     * be.
+     * Checks the membership {@code next}, which results from a change. Returns the reason why that membership must not
+     * be proposed now, or null if it may be proposed.
      */
     @Nullable
     RefusedException refusal(MembershipChange change, Membership present, Membership next, long nowNanos) {

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param members the newest members
  * @param start the first instance that these members decide
- * @param leads whether this proposer leads, so that it can be asked for a change
+ * @param leads whether this proposer leads; only the leader can be asked to change the members
  * @param leaderId the id of the leader as far as this proposer knows, or -1
- * @param waitsFor what must happen before another change can be made, and before the leaving nodes may be switched off;
- *     null for nothing
+ * @param waitsFor what must still happen before the newest change is complete; null if that change is complete. Until
+ *     then, no other change can be made, and the leaving nodes must keep running
  * @param leaving the nodes that the newest change removed
  */
 public record MembersView(

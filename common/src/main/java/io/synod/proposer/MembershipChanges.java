@@ -39,7 +39,7 @@ final class MembershipChanges {
     }
 
     /**
-     * Returns who belongs to the cluster.
+     * Returns the members of the cluster and the progress of a change.
      *
      * @param decides whether the newest members decide the next instance
      * @param leadership this proposer's leadership; null unless it leads
@@ -83,7 +83,8 @@ final class MembershipChanges {
     /**
      * Checks a change, and returns the membership that results from it.
      *
-     * @param promised gives an acceptor's latest storage id, as named in the promises to this leader
+     * @param promised maps an acceptor's id to the latest storage id that the promises to this leader name for that
+     *     acceptor
      * @throws MembershipChange.RefusedException if the change cannot be proposed now
      */
     Membership check(MembershipChange change, MembersView view, IntFunction<StorageId> promised, long nowNanos)
@@ -110,7 +111,7 @@ final class MembershipChanges {
             throw refusal;
         }
         for (Member acceptor : view.members().acceptors()) {
-            // Acceptors that leave are checked too, because their votes count in the instances before the change until
+            // Check the acceptors that leave too. Their votes still count in the instances before the change, until
             // those instances are trimmed.
             if (!election.isSilent(acceptor.id(), nowNanos)) {
                 requireNoEarlierRejoin(acceptor);
@@ -132,8 +133,8 @@ final class MembershipChanges {
     }
 
     /**
-     * Returns the change that replaces the lost store of each rejoining acceptor with its new store; null if no
-     * acceptor is rejoining.
+     * Returns the change of members that lets acceptors rejoin after they have lost their stores. The change replaces
+     * each lost store with the acceptor's new store. Returns null if no acceptor is rejoining.
      */
     @Nullable
     MembershipChange rejoins(Membership present, long nowNanos) {
@@ -151,8 +152,9 @@ final class MembershipChanges {
 
     /**
      * Refuses a change while an acceptor is in the middle of a rejoin that an earlier version of Synod began. Earlier
-     * versions rejoin by a protocol of their own, under a storage id of a later generation. After a change, a leader of
-     * such a version would complete the rejoin among the wrong members, and fork the log.
+     * versions use a different protocol for a rejoin, in which the acceptor gets a storage id with a generation above
+     * 1. After a change of members, a leader that runs such a version would complete the rejoin among the wrong
+     * members, and so fork the log.
      */
     private void requireNoEarlierRejoin(Member acceptor) throws MembershipChange.RefusedException {
         AcceptorBeacon beacon = election.beaconOf(acceptor.id());
@@ -165,8 +167,8 @@ final class MembershipChanges {
     }
 
     /**
-     * Whether an acceptor will vote after the change. Its recent beacons must name the expected store. If that store is
-     * a member already, its status must not be OUT.
+     * Whether an acceptor will vote after the change. The acceptor's recent beacons must name the expected store. If
+     * the present membership already names that store, the beacons must also report a status other than OUT.
      */
     private boolean isReady(Member acceptor, Membership present, long nowNanos) {
         AcceptorBeacon beacon = election.beaconOf(acceptor.id());

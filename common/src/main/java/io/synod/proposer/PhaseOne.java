@@ -19,20 +19,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs phase 1 of one ballot over a range of instances (Lamport, Paxos Made Simple, 2.2; rule S4). Each acceptor sends
  * its promise in pages, and each page reports the accepted values of some consecutive instances. This class requests
- * the pages, and tracks which instances a phase-1 quorum has covered and which values were reported in them. The leader
- * proposes in these instances in rising order. {@link #floor} is the last instance that the leader has dealt with or
- * knows to be decided.
+ * the pages and collects the reported values. An instance is <i>covered</i> once the pages of a phase-1 quorum include
+ * it. The leader proposes in the covered instances in rising order. {@link #floor} is the last instance that the leader
+ * has dealt with or knows to be decided.
  *
  * <p>Pages are requested only a bounded distance above the floor, so that a long range is recovered in bounded memory.
- * All reported values are merged as they arrive, even from acceptors that do not count towards the quorum. That is
- * safe: each reported value was really proposed, so the highest ballot among more acceptors is as good as the highest
- * ballot within a quorum.
+ * All reported values are merged as they arrive, even from acceptors that do not count towards the quorum. That is safe
+ * because each reported value was really proposed. So choosing the highest ballot among more acceptors than a quorum is
+ * as safe as choosing it within a quorum.
  */
 final class PhaseOne {
 
     /**
-     * Adapts a page's storage ids to the acceptors of a membership, because the page's sender may be configured with a
-     * different number of acceptors.
+     * Returns the page with its list of storage ids adjusted to the acceptors of a membership. The list may not match
+     * at first, because the page's sender may be configured with a different number of acceptors.
      */
     static PromisePage ofMembers(PromisePage page, Membership members) {
         int acceptors = members.layout().acceptors();
@@ -47,8 +47,8 @@ final class PhaseOne {
     static final int LOOKAHEAD_INSTANCES = 8_192;
 
     /**
-     * Once the reported batches in memory reach this many bytes, a page is requested only if the next instance needs
-     * it.
+     * Once the reported batches in memory reach this many bytes, a page is requested only if the leader needs that page
+     * to propose in the next instance.
      */
     static final int REPORTED_BYTES_MAX = 16 << 20;
 
@@ -64,15 +64,15 @@ final class PhaseOne {
     /** By acceptor: the instance up to which its pages have arrived without a gap; 0 before its first page. */
     private final long[] coverage;
 
-    /** By acceptor: the storage ids that its pages name; null without a page. */
+    /** By acceptor: the storage ids that its pages name; null until its first page arrives. */
     private final StorageId[] @Nullable [] storageIds;
 
     private final long[] dueNanos;
     private final long[] waitNanos;
 
     /**
-     * By acceptor: the first instance of the page that was requested last. The next two arrays hold when that request
-     * was sent, and how long the last answer took.
+     * By acceptor: the first instance of the page that was requested last. {@link #askedNanos} holds the time at which
+     * that request was sent, and {@link #roundTripNanos} holds how long the last answer took.
      */
     private final long[] askedFrom;
 
@@ -88,7 +88,7 @@ final class PhaseOne {
     /**
      * Begins phase 1 at {@code ballot} for instances {@code from} to {@code last}.
      *
-     * @param last the last instance of interest; {@link PromisePage#NOTHING_ABOVE} for all
+     * @param last the last instance of the range; {@link PromisePage#NOTHING_ABOVE} for a range without an end
      */
     PhaseOne(ProposerSettings settings, ProposerRules rules, Ballot ballot, LogId logId, long from, long last,
             long nowNanos) {
@@ -119,16 +119,17 @@ final class PhaseOne {
     }
 
     /**
-     * Begins phase 1 at the same ballot among the acceptors of another membership, for instances of that membership.
+     * Begins phase 1 at the same ballot for instances that another membership decides. The prepares go to the acceptors
+     * of that membership.
      */
     PhaseOne among(ProposerSettings members, long from, long memberLast, long nowNanos) {
         return new PhaseOne(members, rules, ballot, logId, from, memberLast, nowNanos);
     }
 
     /**
-     * Returns whether a correct acceptor can have sent this page. These checks add to those of the decoder. The page
-     * must have a storage id for each acceptor, no entry may have a ballot above the page's ballot, and the trim point
-     * must be below the highest possible instance.
+     * Returns whether this page could have come from a correct acceptor. The method makes three checks that the decoder
+     * does not make. The page must have a storage id for each acceptor. No entry may have a ballot above the page's
+     * ballot. The trim point must be below the highest possible instance.
      */
     boolean isPlausible(PromisePage page) {
         boolean plausible = page.storageIds().size() == coverage.length
@@ -170,8 +171,8 @@ final class PhaseOne {
     }
 
     /**
-     * Takes only the trim point from a page that does not count towards the quorum. An instance that any acceptor has
-     * trimmed must not be proposed (rule S4).
+     * Records the trim point of a page that does not count towards the quorum, and ignores the rest of the page. The
+     * trim point still matters, because nothing may be proposed in an instance that any acceptor has trimmed (rule S4).
      */
     void noteTrimPoint(PromisePage page) {
         if (page.ballot().equals(ballot) && page.logId().equals(logId)
@@ -234,7 +235,7 @@ final class PhaseOne {
         return true;
     }
 
-    /** The highest instance up to which a phase-1 quorum's pages cover everything above the floor. */
+    /** Returns the last instance that the pages of a phase-1 quorum cover without a gap, starting above the floor. */
     private long quorumCoverage() {
         long[] counted = new long[coverage.length];
         for (int a = 0; a < counted.length; a++) {

@@ -12,11 +12,12 @@ import io.synod.role.Links;
 import java.util.List;
 
 /**
- * Runs phase 2 of one leadership over a ring of instances, with {@code tail <= base <= next}. The instances from
- * {@code base} to {@code next} are in flight, though some of them may be decided out of order. The instances from
- * {@code tail} to {@code base} are stragglers: they are decided, but some acceptor has not accepted them. Stragglers
- * are kept while there is room and repeated a few times, so that more than a bare quorum stores each batch. This class
- * counts votes and bounds what is in flight. {@link Retransmission} sends and repeats the accepts.
+ * Runs phase 2 for one leadership. The instances are kept in a ring buffer with three positions,
+ * {@code tail <= base <= next}. The instances from {@code base} to {@code next} are in flight, though some of them may
+ * be decided out of order. The instances from {@code tail} to {@code base} are stragglers: they are decided, but some
+ * acceptor has not accepted them. Stragglers are kept while there is room. Their accepts are repeated a few times, so
+ * that more than a bare quorum stores each batch. This class counts votes and bounds what is in flight.
+ * {@link Retransmission} sends and repeats the accepts.
  */
 final class Pipeline {
 
@@ -57,8 +58,8 @@ final class Pipeline {
     }
 
     /**
-     * Sets the links. If links are used, each link controls congestion on the way to its acceptor, and the pipeline's
-     * window only bounds memory.
+     * Sets the node's {@link Links}, which carry messages to peers and resend lost fragments. If links are used, each
+     * link controls congestion on the way to its acceptor. The pipeline's window then only bounds memory.
      */
     void useLinks(Links newLinks) {
         links = newLinks;
@@ -66,8 +67,8 @@ final class Pipeline {
     }
 
     /**
-     * Returns how many bytes a batch of several values may have now. The fastest link decides, so an acceptor that is
-     * down does not make batches smaller.
+     * Returns how many bytes a batch of several values may have now. The size follows from the fastest link to an
+     * acceptor, so an acceptor that is down does not make batches smaller.
      */
     int batchBytes() {
         int bytes = datagramShare;
@@ -139,11 +140,12 @@ final class Pipeline {
     }
 
     /**
-     * Returns whether a new membership may be proposed now. A full window does not hold a membership back. Acceptors
-     * without room refuse the batches in flight, so the window might never open without the change (rule M25).
+     * Returns whether a new membership may be proposed now. A membership may be proposed even if the window is full.
+     * Acceptors whose stores are full refuse the batches in flight, so the window might stay full until the members
+     * have changed (rule M25).
      *
-     * @param distance how many instances after its decision the membership takes effect; at most this many instances
-     *     may be undecided (rule M2)
+     * @param distance the membership takes effect this many instances after the instance that decides it. At most this
+     *     many instances may be undecided (rule M2)
      */
     boolean hasRoomForMembers(int distance) {
         long inFlight = slots.next() - slots.base();
@@ -222,8 +224,8 @@ final class Pipeline {
     }
 
     /**
-     * Advances the ring's base past the decided instances, and frees the oldest slots once no acceptor's answer is
-     * awaited for them.
+     * Advances the ring's base past the decided instances. Then frees the oldest slots for which the leader no longer
+     * waits for any acceptor's answer.
      */
     private void settle() {
         slots.raiseBase();
@@ -293,7 +295,7 @@ final class Pipeline {
     }
 
     /**
-     * Returns whether so many acceptors have no room that nothing new can be decided.
+     * Returns whether nothing new can be decided because the stores of too many acceptors are full.
      *
      * @param awayBits the acceptors that are silent or do not vote in this log, as a bit set
      */

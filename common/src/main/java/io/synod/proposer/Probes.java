@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether nodes run at the addresses that a change of members names, and how much of the log learners hold
- * (rules M9, M22). Hearing a node does not show at which address it runs. So each address is sent a token of its own,
- * which only the node at that address can return.
+ * (rules M9, M22). An ordinary message does not prove at which address its sender runs. So this class sends a
+ * <i>probe</i> with a random token to each address. Only the node at that address can return the token.
  *
  * <p>{@link #isAt} and {@link #reportOf} answer from recent responses, and also schedule a probe of the node for the
  * next round of the event loop. So the first call finds no response yet, and the caller must keep asking for a while.
@@ -47,8 +47,8 @@ final class Probes {
     }
 
     /**
-     * Returns whether a node has recently answered a probe at an address. The caller must already have directed the
-     * datagrams for that node to that address.
+     * Returns whether a node has recently answered a probe at an address. This class does not route datagrams, so the
+     * caller must first make sure that datagrams for the node go to that address.
      */
     boolean isAt(NodeId node, String address, long nowNanos) {
         return Time.within(probe(node, address).answeredNanos, nowNanos, freshNanos);

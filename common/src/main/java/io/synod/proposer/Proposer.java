@@ -55,9 +55,9 @@ import org.jspecify.annotations.Nullable;
  *
  * No other transition is legal. A leader first proposes again, in order, the batches that phase 1 reported, and then
  * proposes the values that clients submit. When it steps down, it forgets the proposals in flight, which may or may not
- * be chosen. Only the clients know which values are still undelivered, and they send those values again. The former
- * leader forwards a bounded part of its queue to the next leader as soon as it knows that leader, and expects no
- * answer. If it is elected again instead, it proposes the queued values itself.
+ * be chosen. Only the clients know which values are still undelivered, and they send those values again. As soon as the
+ * former leader knows its successor, it forwards a bounded part of its queue to the successor, and expects no answer.
+ * If the former leader is elected again instead, it proposes the queued values itself.
  *
  * <p>A proposer that stops sends no message. Another proposer takes over when the acceptors notice the silence.
  */
@@ -109,7 +109,8 @@ public class Proposer implements Role {
 
     /**
      * @param settings the proposer's settings
-     * @param incarnation the incarnation of its process, part of each of its ballots
+     * @param incarnation the random number that identifies this start of the process; every ballot of the proposer
+     *     contains it
      * @param random the source of the random waits that keep proposers from campaigning at the same time
      */
     public Proposer(ProposerSettings settings, long incarnation, RandomGenerator random) {
@@ -167,7 +168,7 @@ public class Proposer implements Role {
 
     /**
      * Switches to the membership that decides the next instance, once all earlier instances are decided (rules M1, M2).
-     * A leader runs phase 1 among the new members at once, so that it leads them too.
+     * If this proposer was leading, it runs phase 1 among the new members at once, in order to become their leader too.
      */
     private void followMembers(long nowNanos, Effects out) {
         Memberships all = memberships;
@@ -242,15 +243,15 @@ public class Proposer implements Role {
     }
 
     /**
-     * Returns the sender's id if the sender is an acceptor whose id is not above the highest acceptor id of the present
-     * members, or else -1.
+     * Returns the sender's acceptor id. Returns -1 if the sender is not an acceptor, or if its id is above the highest
+     * acceptor id of the present members.
      */
     private int acceptorId(Sender from) {
         int id = anyAcceptorId(from);
         return id < acceptors.size() ? id : -1;
     }
 
-    /** Returns the sender's id if it is an acceptor, whether or not it is a member yet, or else -1. */
+    /** Returns the sender's acceptor id, even if the sender is not a member yet; -1 if it is not an acceptor. */
     private static int anyAcceptorId(Sender from) {
         boolean known = from.node().type().hosts(RoleType.ACCEPTOR) && from.id() >= 0
                 && from.id() < Quorums.ACCEPTORS_MAX;
@@ -258,8 +259,8 @@ public class Proposer implements Role {
     }
 
     /**
-     * Returns {@link #acceptorId} if a beacon of the sender's present incarnation has named this proposer's log, or
-     * else -1. The check is needed because most messages of acceptors do not name their log.
+     * Works like {@link #acceptorId}, but returns -1 unless the sender's present incarnation has named this proposer's
+     * log in a beacon. The check is needed because most messages of acceptors do not name their log.
      */
     private int acceptorOfLog(Sender from) {
         int acceptor = acceptorId(from);
@@ -381,9 +382,9 @@ public class Proposer implements Role {
     }
 
     /**
-     * Changes to a new log, which the acceptors formed after all of them lost their stores. The known positions and the
-     * waiting values belong to the former log, and are dropped. Nothing else needs resetting, because a proposer stores
-     * nothing.
+     * Switches to a new log. The acceptors formed that log after they had all lost their stores. The known positions
+     * and the waiting values belong to the former log, and are dropped. Nothing else needs resetting, because a
+     * proposer stores nothing.
      */
     private void changeLog(LogId former, long nowNanos, Effects out) {
         if (state != State.FOLLOWER) {
@@ -399,8 +400,8 @@ public class Proposer implements Role {
 
     private void onHeartbeat(Sender from, Heartbeat heartbeat, long nowNanos, Effects out) {
         boolean own = from.id() == settings.id();
-        // Ignore a heartbeat of another log, or one that comes before this proposer knows its log. Its watermark could
-        // refer to another log's instances.
+        // Ignore the heartbeat if it names another log, or if this proposer does not know its own log yet. The
+        // heartbeat's watermark could then refer to another log's instances.
         if (own || heartbeat.ballot().proposerId() != from.id() || !heartbeat.logId().equals(election.logId())) {
             return;
         }
@@ -512,8 +513,8 @@ public class Proposer implements Role {
      * in which the change is decided.
      *
      * @param distance {@link Memberships#ALPHA}, or less in tests
-     * @return the number of the proposed membership. Once {@link #members} shows this number or a higher number, the
-     *     caller can tell whether its own change or another change was decided
+     * @return the number of the proposed membership. Another change may be decided under that number instead. The
+     *     caller can tell which change was decided once {@link #members} shows this number or a higher number
      * @throws MembershipChange.RefusedException if the change cannot be proposed now; the members then stay as they
      *     are. The call probes the nodes that the change needs, so after a temporary refusal the caller should try
      *     again a round trip later

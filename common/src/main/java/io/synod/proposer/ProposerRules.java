@@ -8,8 +8,8 @@ import io.synod.protocol.membership.Memberships;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decisions on which the safety of a proposer depends. Each decision is a method, so that a test can override it
- * with a wrong one.
+ * The decisions on which the safety of a proposer depends. Each decision is a method, so that a test can override the
+ * method and break the rule on purpose.
  */
 class ProposerRules {
 
@@ -33,9 +33,9 @@ class ProposerRules {
     }
 
     /**
-     * Returns whether a promise from the store {@code own} no longer counts, because another promise names the store
-     * {@code named} for the same acceptor. This happens when an earlier version of Synod has replaced {@code own} with
-     * a new store in a rejoin (rule S10).
+     * Returns whether an acceptor's promise no longer counts because the acceptor's store has been replaced. The
+     * promise came from the store {@code own}, and another acceptor's promise says that the store is {@code named}. The
+     * two differ after an earlier version of Synod has replaced the store in a rejoin (rule S10).
      */
     boolean contradicts(StorageId named, StorageId own) {
         return named.isKnown() && named.generation() >= own.generation() && !named.equals(own);
@@ -56,7 +56,7 @@ class ProposerRules {
 
     /**
      * Returns the instance up to which all instances are decided, given another node's watermark and trim point. Either
-     * argument may be 0 for none. A trimmed instance looks empty but is decided, so nothing may be proposed in it
+     * argument is 0 if it is not known. A trimmed instance looks empty but is decided, so nothing may be proposed in it
      * (rule S4).
      */
     long decidedThrough(long watermark, long trimPoint) {
@@ -74,18 +74,18 @@ class ProposerRules {
     }
 
     /**
-     * Returns how many acceptors must have trimmed all instances that the former members decided. Only then may the
-     * former members be switched off and another change be made. The number is large enough that every phase-1 quorum
-     * contains such an acceptor, so every later leader learns of the trim (rules M9, M10).
+     * Returns how many acceptors must have trimmed all instances that the former members decided. Until that many have
+     * trimmed, the former members must keep running and no other change may be made. The number is so large that every
+     * phase-1 quorum contains an acceptor that has trimmed, so every later leader learns of the trim (rules M9, M10).
      */
     int trimmedBeforeChange(Quorums quorums) {
         return quorums.acceptors() - quorums.phase1() + 1;
     }
 
     /**
-     * Returns whether the leader refuses a change of members that fails {@link MemberChecks}. Those checks demand that
-     * each added or moved node answers at its address, that a proposer of the new membership runs, and that enough
-     * remaining learners hold the trimmed instances (rules M9, M22).
+     * Returns whether the leader refuses a change of members that fails {@link MemberChecks}. There are three checks
+     * (rules M9, M22). Each added or moved node must answer at its address. A proposer of the new membership must be
+     * running. Enough of the remaining learners must hold the trimmed instances.
      */
     boolean checksAllRoles() {
         return true;

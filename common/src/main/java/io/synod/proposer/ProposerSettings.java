@@ -15,7 +15,8 @@ import java.util.concurrent.TimeUnit;
  * @param id the proposer's id, from 0
  * @param layout which roles the cluster has
  * @param quorums the quorum sizes
- * @param sessionLimits the bounds to write into the genesis entry, if this proposer proposes the log's first batch
+ * @param sessionLimits the limits on client sessions. If this proposer proposes the log's first batch, it writes these
+ *     limits into the genesis entry of that batch
  * @param timing intervals and timeouts
  * @param batching how large an instance's batch may be
  * @param window how many instances and bytes may be in flight
@@ -38,7 +39,7 @@ public record ProposerSettings(
      *
      * @param heartbeatNanos how often the leader sends a heartbeat
      * @param leaderTimeoutNanos for how long a leader must be silent before it is replaced
-     * @param candidateNanosMax after how long a candidate without a phase-1 quorum gives up
+     * @param candidateNanosMax how long a candidate waits for a phase-1 quorum before it gives up
      * @param retryNanosMin the shortest wait before an accept is repeated
      * @param retryNanosMax the longest wait before a prepare or an accept is repeated
      */
@@ -79,7 +80,7 @@ public record ProposerSettings(
      * @param batchBytesMax the most bytes in a batch of several values, chosen so that the accept fits a datagram.
      *     Links allow {@linkplain io.synod.role.Links#batchBytes larger batches}. A value above this limit gets a batch
      *     of its own
-     * @param valuesMax the most values in an instance, 1 or more; an entry that holds no value counts as one
+     * @param valuesMax the most values in an instance, 1 or more; an entry without values counts as one value
      */
     public record Batching(int valueBytesMax, int batchBytesMax, int valuesMax) {
 
@@ -115,7 +116,7 @@ public record ProposerSettings(
      * @param instancesMax the most undecided instances, {@link Memberships#ALPHA} at most (rule M2)
      * @param partialInstancesMax once this many instances are undecided, a batch that is not full waits for more
      *     values. So batches grow under load, while an idle proposer sends a value at once
-     * @param bytesMin the size below which losses do not shrink the window, in bytes
+     * @param bytesMin the smallest size to which lost messages can shrink the window, in bytes
      * @param bytesMax the most bytes in undecided instances; a single batch may exceed this limit
      * @param stragglersMax the most decided instances that are kept because an acceptor has not accepted them
      * @param stragglerBytesMax the most bytes in those kept instances
@@ -162,8 +163,8 @@ public record ProposerSettings(
      *
      * @param entriesMax the most entries
      * @param bytesMax the most bytes of entries
-     * @param sessionsMax for how many sessions the leader remembers the values it has queued, so that it can skip
-     *     repeats
+     * @param sessionsMax the most sessions whose queued values the leader remembers; the leader skips a remembered
+     *     value when a client sends it again
      */
     public record Queue(int entriesMax, int bytesMax, int sessionsMax) {
 
@@ -183,9 +184,10 @@ public record ProposerSettings(
     /**
      * How members are changed.
      *
-     * @param rejoinDistance how many instances after its decision a rejoin takes effect; {@link Memberships#ALPHA}, or
-     *     less in tests
-     * @param learnersMin how many of the learners that stay must hold everything that acceptors have trimmed, 1 or more
+     * @param rejoinDistance an acceptor's rejoin takes effect this many instances after the instance that decides it;
+     *     {@link Memberships#ALPHA}, or less in tests
+     * @param learnersMin when a change removes or moves a learner, this many learners of the new membership must hold
+     *     everything that acceptors have trimmed; 1 or more
      */
     public record Changes(int rejoinDistance, int learnersMin) {
 

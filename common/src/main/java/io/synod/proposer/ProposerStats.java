@@ -12,7 +12,7 @@ package io.synod.proposer;
  * @param refusedStorageFull accepts refused by acceptors without room
  * @param checksumMismatches votes that had this proposer's ballot but the checksum of another batch; such a vote shows
  *     that rule S5 was broken
- * @param implausible pages of promises dropped because no correct acceptor can have sent them
+ * @param implausible pages of promises that were dropped because they could not have come from a correct acceptor
  */
 public record ProposerStats(
         long instancesDecided,

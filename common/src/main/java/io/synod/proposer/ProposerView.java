@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param state its state
  * @param ballot the ballot of its present or most recent candidacy or leadership
  * @param leaderId the id of the leader as far as this proposer knows, or -1
- * @param logId the log that a phase-1 quorum of acceptors named last; unknown until a quorum has named a log
+ * @param logId the log that a phase-1 quorum of acceptors named most recently; unknown until a quorum has named a log
  * @param watermark the highest instance up to which it knows all instances to be decided
  * @param nextInstance the next instance it proposes in, when it leads
  * @param recovering whether it leads and is still proposing again the batches that phase 1 reported
- * @param storageFull whether so many acceptors have no room that nothing new can be decided
+ * @param storageFull whether nothing new can be decided because the stores of too many acceptors are full
  * @param inFlightInstances undecided instances
  * @param inFlightBytes bytes in the undecided instances
  * @param windowBytes how many bytes may be in flight at present
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param queuedBytes bytes of those entries
  * @param counters its event counters
  * @param acceptors the proposer's view of each acceptor, by id
- * @param member false if the proposer was removed or is not added yet; it then never campaigns
+ * @param member whether the proposer is a member. A proposer that was removed, or is not added yet, never campaigns
  */
 public record ProposerView(
         int id,
@@ -70,8 +70,10 @@ public record ProposerView(
      * @param trimPoint its trim point
      * @param silentMillis how long ago its newest beacon arrived, in milliseconds; -1 if no beacon has arrived
      * @param roundTripMicros the smoothed round trip of its accepts, in microseconds; 0 if not measured
-     * @param retryMicros how long the proposer now waits for its answer before repeating an accept, in microseconds
-     * @param full whether it said that it has no room, and has accepted nothing since
+     * @param retryMicros how long the proposer now waits for the acceptor's answer before repeating an accept, in
+     *     microseconds
+     * @param full whether the acceptor said that its store is full, and has neither accepted nor trimmed anything
+     *     since; false once no proposal is in flight
      */
     public record AcceptorPeer(
             int id,

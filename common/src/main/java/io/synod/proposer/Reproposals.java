@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * range at a time. An instance is done when a phase-2 quorum has accepted it at this ballot, because every learner can
  * then see the decision. A learner repeats its request until it has seen the decisions.
  *
- * <p>If the leader has already proposed in an instance at its present ballot, it proposes again only a value that is
- * reported with that ballot. A page that reports another ballot may have been sent before the leader's proposal
- * arrived, and one ballot must not get two values (S5).
+ * <p>The leader may already have proposed in an instance at its present ballot. In such an instance, it proposes a
+ * reported value only if the value was accepted at that same ballot. A page that reports another ballot may have been
+ * sent before the leader's proposal arrived. Proposing that page's value could give one ballot two values, which rule
+ * S5 forbids.
  */
 final class Reproposals {
 
@@ -49,8 +50,8 @@ final class Reproposals {
     }
 
     /**
-     * A learner's request. It holds the leader's phase 1, whose ballot is reused, and the last instance to propose
-     * again.
+     * A learner's request. {@code leadership} is the phase 1 that elected the leader, and supplies the ballot.
+     * {@code last} is the last instance to propose again.
      */
     private record Request(PhaseOne leadership, long last) {}
 

@@ -14,11 +14,11 @@ import java.util.stream.Stream;
  * accept is repeated in two cases. In the first case, the acceptor has answered an accept that was sent later. The
  * network mostly keeps order, so the earlier accept was probably lost. This repair takes one round trip, and handles
  * most losses while there is traffic. In the second case, the timer for the acceptor runs out. The timer handles the
- * last accepts of a burst, and acceptors that are down. An acceptor without room is sent only a single accept from time
- * to time.
+ * last accepts of a burst, and acceptors that are down. An acceptor whose store is full gets only one repeated accept
+ * each time its timer runs out.
  *
- * <p>If links are used, they repair losses, and the timer waits until the link has delivered the accept
- * ({@link LinkWait}).
+ * <p>If {@link Links} are used, they resend lost fragments themselves. The wait for an answer then begins only when the
+ * link has delivered the accept ({@link LinkWait}).
  */
 final class Retransmission {
 
@@ -40,8 +40,8 @@ final class Retransmission {
     private final long[] cursors;
 
     /**
-     * By acceptor: the sequence number of the latest accept that it answered without needing a repeat. The next array
-     * holds the instance of that accept.
+     * By acceptor: the stamp of the latest accept that the acceptor answered without needing a repeat. A stamp is the
+     * sequence number of a send. {@link #answeredInstances} holds the instance of that accept.
      */
     private final long[] answeredStamps;
 
@@ -133,7 +133,7 @@ final class Retransmission {
             }
         } else if (links.areUsed()) {
             // A link seldom loses a message, so the vote is taken to answer the first copy of the accept. Without this
-            // sample, a timeout that is shorter than the acceptor's sync would never grow.
+            // sample, the timeout would never grow if the acceptor's disk sync takes longer than the timeout.
             timers[acceptor].onSample(Math.min(nowNanos - slot.firstSentNanos, retryNanosMax));
         }
         timers[acceptor].onAnswer(nowNanos);
@@ -260,8 +260,8 @@ final class Retransmission {
     }
 
     /**
-     * Returns the lowest instance for which an acceptor's answer is still awaited. If no answer is awaited, returns the
-     * next instance to propose in.
+     * Returns the lowest instance in which the leader still waits for an acceptor's answer. If there is no such
+     * instance, returns the next instance to propose in.
      */
     private long firstWaiting(int acceptor) {
         long i = Math.max(cursors[acceptor], slots.tail());
@@ -272,7 +272,7 @@ final class Retransmission {
         return i;
     }
 
-    /** Whether the leader will never again wait for an acceptor to answer the accept in this slot. */
+    /** Whether the leader has permanently stopped waiting for this acceptor to answer the accept in this slot. */
     private static boolean isSettled(Slot slot, int acceptor) {
         return slot.accept == null
                 || (slot.votes & 1 << acceptor) != 0

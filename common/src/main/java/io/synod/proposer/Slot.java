@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Slot {
 
-    /** By acceptor: when the accept was last sent to it. The next array holds the sequence number of that send. */
+    /** By acceptor: when the accept was last sent to it. {@link #stamps} holds the sequence number of that send. */
     final long[] sentNanos;
 
     final long[] stamps;

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the entries that clients submit, directly or through another proposer. A leader queues or refuses them. A
- * proposer that does not lead forwards them once to the leader that it knows, or refuses them. This class also forwards
- * the entries that were still queued when a leadership ended.
+ * proposer that does not lead either forwards the entries to the known leader or refuses them. Entries that another
+ * proposer has forwarded are not forwarded again. This class also forwards the entries that were still queued when a
+ * leadership ended.
  */
 final class Submissions {
 
@@ -53,8 +54,8 @@ final class Submissions {
     }
 
     /**
-     * Queues entries, or returns why they are refused. Entries for another log are refused with {@code NO_LEADER}. They
-     * must not be queued, because a session of that log may have the same id as a session of this log.
+     * Queues entries, or returns why they are refused. Entries for another log are refused with {@code NO_LEADER}. Such
+     * entries must not be queued, because a session of the other log may have the same id as a session of this log.
      */
     private SubmitRefused.@Nullable Reason offer(LogId logId, long client, Bytes entries, boolean open, long nowNanos) {
         return logId.equals(election.logId())
@@ -165,7 +166,7 @@ final class Submissions {
         queue.drain(0, (client, entry) -> {});
     }
 
-    /** The latest time for the next call of {@link #forwardLeftover}. */
+    /** The time by which {@link #forwardLeftover} must be called again. */
     long leftoverUntilNanos() {
         return leftoverUntilNanos;
     }

@@ -15,19 +15,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds, in order, the entries that clients have submitted and the leader has not proposed yet. The queue is bounded in
- * entries and in bytes. It checks the structure of a submit but not the contents of its values, and takes or refuses
- * the submit as a whole.
+ * entries and in bytes. The queue checks the structure of a submit, but not the contents of its values. A submit is
+ * queued or refused as a whole.
  *
  * <p>If a client repeats a value within a few seconds, the same leader does not queue the value again. Either this
  * leader gets the first copy decided, or it stops leading and the client sends the value to the next leader. The queue
- * remembers the number of each value in its session, and not whole blocks of values, because a client may group its
- * values into different blocks when it sends them again.
+ * recognizes a repeated value by its session and number. Comparing whole blocks of values would not work, because a
+ * client may group its values into different blocks when it sends them again.
  */
 final class SubmitQueue {
 
     /**
-     * The most bytes of entries in a batch that must also hold a timestamp. The limit leaves room for the header of a
-     * block of values too, in case a block is cut by the size of its body alone.
+     * The most bytes of entries in a batch that must also hold a timestamp. As a safety margin, the limit also leaves
+     * room for the header of a block of values. The batch would then fit even if only the block's body were measured
+     * when the block is cut.
      */
     private static final int STAMPED_BYTES_MAX =
             ProtocolLimits.BATCH_BYTES_MAX - LogEntry.Timestamp.BYTES - EntryWriter.VALUES_OVERHEAD_BYTES;
@@ -43,7 +44,10 @@ final class SubmitQueue {
         final int count;
         final int bytes;
 
-        /** Wraps an entry as the client sent it. {@code block} holds the entry's values, and is null if it has none. */
+        /**
+         * Wraps an entry as the client sent it. {@code block} holds the entry's values; it is null for an entry without
+         * values.
+         */
         Pending(long client, Bytes encoded, LogEntry.@Nullable Values block) {
             this.client = client;
             this.encoded = encoded;
@@ -101,8 +105,8 @@ final class SubmitQueue {
     /**
      * Queues the entries of a submit, either all of them or none.
      *
-     * @param open whether the acceptors have room; if not, the submit is refused unless all its values were queued
-     *     recently
+     * @param open whether the acceptors have room. Without room, a submit succeeds only if it merely repeats values
+     *     that were queued recently
      * @return why the submit is refused; null if its entries were queued, now or earlier
      */
     @Nullable
@@ -118,7 +122,7 @@ final class SubmitQueue {
     }
 
     /**
-     * Checks the entries of a submit, and adds those that were not queued before to {@code judged}. Returns why the
+     * Checks the entries of a submit. Each entry that was not queued before is added to {@code judged}. Returns why the
      * submit is refused; null if it is valid.
      */
     private @Nullable Reason judge(long client, Bytes entries) {
@@ -164,7 +168,7 @@ final class SubmitQueue {
     }
 
     /**
-     * Checks a block of values, and adds the values that were not queued before to {@code judged}. Returns why the
+     * Checks a block of values. The values that were not queued before are added to {@code judged}. Returns why the
      * block is refused; null if it is valid.
      */
     private @Nullable Reason judgeValues(long client, Bytes encoded, LogEntry.Values block) {
@@ -180,8 +184,8 @@ final class SubmitQueue {
     }
 
     /**
-     * Adds a block to {@code judged}, without the values at its start and its end that were queued before. Repeated
-     * values in the middle stay in the block, so that it remains one piece.
+     * Adds a block to {@code judged}. Values that were queued before are first cut off both ends of the block. Such
+     * values in the middle are kept, so that the block remains one piece.
      */
     private void addFree(long client, Bytes encoded, LogEntry.Values block) {
         long first = taken.firstFree(block.session(), block.firstNumber(), block.endNumber());

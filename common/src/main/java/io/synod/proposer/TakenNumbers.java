@@ -7,9 +7,11 @@ import java.util.Map;
 /**
  * Remembers, by session and number, which values the leader has taken into its queue in the last few seconds. If a
  * client repeats such a value too early, the leader need not propose it twice. The memory can be bounded, because
- * forgetting is harmless: the value is proposed twice, and learners deliver it once. In fact each value must be
- * forgotten after a while. Learners drop a value that is decided ahead of its turn if they have no room to hold it
- * (rule S8), and then only the client's repeat can get it delivered.
+ * forgetting is harmless: the value is proposed twice, and learners deliver it once.
+ *
+ * <p>Each value must in fact be forgotten after a while. A value may be decided before an earlier value of its session,
+ * and learners drop it if they have no room to buffer it (rule S8). The dropped value is delivered only if the leader
+ * proposes the client's repeat.
  */
 final class TakenNumbers {
 

@@ -11,7 +11,7 @@ final class Time {
 
     private Time() {}
 
-    /** Returns whether {@code since} lies less than {@code spanNanos} before {@code nowNanos}. */
+    /** Returns whether less than {@code spanNanos} has passed between {@code since} and {@code nowNanos}. */
     static boolean within(long since, long nowNanos, long spanNanos) {
         return since != NEVER && nowNanos - since < spanNanos;
     }
