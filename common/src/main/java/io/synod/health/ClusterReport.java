@@ -43,7 +43,8 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
     }
 
     /**
-     * Returns whether a proposer leads and takes new values, and enough acceptors vote and have room for new values.
+     * Returns whether the cluster takes new values. That needs a leader that is ready for new values. It also needs
+     * enough acceptors that vote and have room.
      */
     public boolean takesValues() {
         ServiceReport leader = leader();
@@ -63,13 +64,13 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
     }
 
     /**
-     * Returns whether so many acceptors lost their data that the remaining acceptors can neither decide values nor let
-     * the others rejoin. An acceptor that does not answer is assumed to have its data.
+     * Returns whether too few acceptors still have their data. The cluster can then decide no values, and the acceptors
+     * that lost their data cannot rejoin. An acceptor that does not answer is assumed to have its data.
      */
     public boolean isQuorumLost() {
         long intact = with(RoleType.ACCEPTOR).stream().filter(acceptor -> !acceptor.hasLostData()).count();
-        // An established leader needs no new promises from the present members, so a phase-2 quorum is enough to
-        // replace an acceptor.
+        // An elected leader already has the promises of the present members. So while there is a leader, a phase-2
+        // quorum is enough to replace an acceptor.
         return intact < (leader() == null ? neededToGoOn() : quorums.phase2());
     }
 

@@ -36,8 +36,8 @@ public final class Survey<V> {
      *
      * @param <V> the type of the view
      * @param view its answer to {@code GET /actuator/paxos}; null if it gave none
-     * @param problem why there is no view, as the rest of a sentence that begins with the service's name; null if there
-     *     is a view
+     * @param problem why there is no view, or null if there is a view. The text is worded to follow the service's name,
+     *     as in "does not answer in time"
      * @param status the HTTP status of the request for the view; 0 if no usable response arrived
      * @param ready whether its readiness probe is up
      * @param nanos when it answered, by {@link System#nanoTime}

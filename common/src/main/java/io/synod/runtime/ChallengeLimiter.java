@@ -4,10 +4,11 @@ import io.synod.protocol.Mixing;
 import io.synod.protocol.NodeType;
 
 /**
- * Remembers when each incarnation was last sent a challenge, which it must answer before this node acts on its
- * datagrams. Each incarnation has its own interval, so an attacker who replays the datagrams of one incarnation cannot
- * keep another incarnation of the same node from being challenged. If two incarnations share a slot, only the newer
- * incarnation is remembered. That can cause an extra challenge, but never suppresses a challenge. Not thread-safe.
+ * Limits how often each incarnation (one run of a node's process) is sent a challenge. An incarnation must answer a
+ * challenge before this node acts on its datagrams. The limit applies to each incarnation separately. So an attacker
+ * who replays the datagrams of one incarnation cannot block the challenges to another incarnation of the same node. If
+ * two incarnations share a slot, only the newer incarnation is remembered. That can cause an extra challenge, but never
+ * suppresses a challenge. Not thread-safe.
  */
 final class ChallengeLimiter {
 
@@ -32,8 +33,8 @@ final class ChallengeLimiter {
     }
 
     /**
-     * Notes that an incarnation has responded, so that it may be challenged again at once if it appears at another
-     * address.
+     * Notes that an incarnation has answered its challenge. If the incarnation later appears at another address, it may
+     * be challenged again at once.
      */
     void responded(NodeType type, int id, long incarnation) {
         long hash = hashOf(type, id, incarnation);

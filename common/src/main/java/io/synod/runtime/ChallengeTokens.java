@@ -12,10 +12,10 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues and checks the tokens that an unknown incarnation must return to be admitted, which means that this node acts
- * on its datagrams. Issued tokens are not stored. A token is a keyed hash (HMAC-SHA256, truncated to 64 bits) of the
- * node's id, its incarnation, the node's currently admitted incarnation, a client's address and the time. The key is a
- * secret of this process.
+ * Issues and checks the tokens of challenges. This node acts on the datagrams of an unknown incarnation only after that
+ * incarnation has sent a token back. The incarnation is then <em>admitted</em>. Issued tokens are not stored. A token
+ * is a keyed hash (HMAC-SHA256, truncated to 64 bits). The hash covers the sender's id and incarnation, the incarnation
+ * that is now admitted under that id, the time and, for a client, the address. The key is a secret of this process.
  */
 final class ChallengeTokens {
 
@@ -41,8 +41,9 @@ final class ChallengeTokens {
     /**
      * Returns the token for an incarnation at this time.
      *
-     * @param admitted the incarnation of that node that is admitted now, or 0. The token becomes invalid once another
-     *     incarnation is admitted, so a late response of an earlier incarnation cannot displace the new incarnation
+     * @param admitted the incarnation that is now admitted under the same id, or 0. The token becomes invalid once
+     *     another incarnation is admitted. So a late response from an earlier incarnation cannot displace the new
+     *     incarnation
      * @param address a client's address; null for a configured node, which is known by its id at any address
      */
     long tokenFor(

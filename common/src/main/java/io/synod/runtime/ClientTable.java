@@ -77,8 +77,7 @@ final class ClientTable {
         size--;
         int gap = slotOf(client.node.incarnation());
         slots[gap] = null;
-        // Reinsert the clients that follow the freed slot, because the removed client may have pushed them out of their
-        // own slots.
+        // Reinsert the clients that follow the freed slot. They may have probed past that slot while it was taken.
         int mask = slots.length - 1;
         for (int slot = (gap + 1) & mask; slots[slot] != null; slot = (slot + 1) & mask) {
             Peer moved = slots[slot];

@@ -30,11 +30,12 @@ import org.jspecify.annotations.Nullable;
  * <p>After a commit has failed, nothing more is handed to storage, and no message that waits for durability is ever
  * sent. The commit is not retried, because the page cache may show data that the disk lacks.
  *
- * <p>The messages that wait behind a slow commit are bounded in number and in bytes. A backlog begins when the messages
- * fill half of a bound, and ends when they fill only a quarter. Roles are told of the backlog, and refuse work that
- * would add to it. Resent messages and reports can still exceed the bound, and then the oldest messages are dropped.
- * The receivers repair that loss like a loss in the network, by asking again. They have most likely asked again for the
- * oldest messages already, so a newer answer is in the queue. Not thread-safe.
+ * <p>The messages that wait behind a slow commit are limited in number and in bytes. A backlog begins when the messages
+ * exceed half of either limit, and ends when they are down to a quarter of both limits. Roles are told of the backlog,
+ * and refuse work that would add to it. Resent messages and reports can still exceed a limit, and then the oldest
+ * messages are dropped. A receiver repairs that loss by asking again, as after a loss in the network. The oldest
+ * messages are the best to drop: their receivers have most likely asked again already, so the queue holds a newer
+ * answer. Not thread-safe.
  */
 final class EffectRunner {
 

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes acceptors that still belong to an ended log. A log has ended when a new log continues it, after a recovery
- * or a restore. Such an acceptor appears, for example, when a destroyed acceptor is brought back from a copy. It keeps
- * voting in its old log unless it is told that the log has ended, and most of its messages do not name that log.
+ * or a restore. An acceptor of an ended log appears, for example, when a destroyed acceptor is brought back from a
+ * copy. That acceptor keeps voting in its old log unless it is told that the log has ended. Most of its messages do not
+ * say which log they belong to.
  */
 final class EndedLogs {
 
@@ -31,15 +32,16 @@ final class EndedLogs {
     /**
      * Returns whether a log has ended, which means that a newer log continues it.
      *
-     * @param known the memberships of the node's own log, which name the former log that the node's log continues
+     * @param known the memberships that this node knows. They name the former log that this node's log continues
      */
     boolean include(LogId log, Memberships known) {
         return continuation != null && continuation.ends(log) || log.isKnown() && log.equals(known.continues());
     }
 
     /**
-     * Returns whether a peer is an acceptor of an ended log. It is if its present incarnation has named an ended log as
-     * the log of its store, in these messages or in earlier messages.
+     * Returns whether a peer is an acceptor of an ended log. The result is true once the peer has reported that its
+     * store belongs to an ended log. That report may be among the given messages, or in an earlier message of the
+     * peer's present incarnation.
      */
     boolean includeStoreOf(Peer from, List<Message> messages, Memberships known) {
         boolean any = continuation != null || known.continues().isKnown();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Drives a {@link Node}, on one thread at a time. In each round the loop drains the socket, takes the store's report of
  * a commit, runs the tasks in the mailbox, ends the node's round, and sends. Then it waits for the next datagram or
- * deadline. It never spins, and it sleeps only to let fragments accumulate.
+ * deadline. The loop never spins. It sleeps only to let the fragments of a long message accumulate in the socket.
  *
  * <pre>
  *   NEW ──run()──▶ RUNNING ──stop()──▶ STOPPED
@@ -46,9 +46,9 @@ public final class EventLoop implements Runnable, CommitReports {
     private static final int TASKS_PER_ROUND_MAX = 256;
 
     /**
-     * The loop sleeps to let fragments accumulate only if its last read of the socket found at most this many
-     * datagrams. A loop that finds more datagrams is not being woken too often, and sleeping might overflow its receive
-     * buffer.
+     * The loop may sleep briefly, so that it can read several fragments of a long message at one wake-up. It does not
+     * sleep if its last read of the socket found more than this many datagrams. With so many datagrams the sleep would
+     * save little, and the receive buffer might overflow.
      */
     private static final int REST_DATAGRAMS_MAX = 16;
     /** An idle loop runs a round at least this often, so that the time of its last round shows whether it is alive. */
@@ -114,8 +114,8 @@ public final class EventLoop implements Runnable, CommitReports {
     }
 
     /**
-     * Runs the loop on the calling thread until it is stopped or fails; the transport must be open, and is closed
-     * afterwards.
+     * Runs the loop on the calling thread until the loop is stopped or fails. The transport must be open before the
+     * call, and is closed when the loop ends.
      */
     @Override
     public void run() {
@@ -242,8 +242,8 @@ public final class EventLoop implements Runnable, CommitReports {
     }
 
     /**
-     * Runs a side task after the round, or wakes the task's own thread. If the caller is the loop's thread, the loop
-     * runs the task itself as long as side tasks are quick. In all other cases the task's own thread is woken.
+     * Runs a side task after the round, or wakes the task's own thread. The loop runs the task itself if the caller is
+     * the loop's thread and recent side tasks were quick. In all other cases the task's own thread is woken.
      */
     public void runOrWake(SideTask task) {
         if (ownership.isHereOrAway()) {
@@ -257,16 +257,17 @@ public final class EventLoop implements Runnable, CommitReports {
     }
 
     /**
-     * Must be called before a thread waits for a result of this loop. If the caller is the loop's own thread and is
-     * running a side task, the loop's second thread takes over the node at once, so that the result can be produced.
+     * A thread must call this method before it waits for a result of this loop. The caller may be the loop's own
+     * thread, in the middle of a side task. In that case the loop's second thread takes over the node at once, so that
+     * the result can still be produced.
      */
     public void beforeWaiting() {
         ownership.giveUp();
     }
 
     /**
-     * Sleeps briefly while the next fragments of a long message accumulate in the socket, so that one round takes
-     * several.
+     * Sleeps briefly while the next fragments of a long message accumulate in the socket, so that the next round can
+     * read several fragments at once.
      */
     private void rest() {
         long nanos = node.takeRestNanos();
@@ -281,8 +282,8 @@ public final class EventLoop implements Runnable, CommitReports {
         long deadlineNanos = node.nextDeadlineNanos();
         long nanos = deadlineNanos == Long.MAX_VALUE ? WAIT_NANOS_MAX
                 : Math.min(deadlineNanos - roundNanos, WAIT_NANOS_MAX);
-        // The flag is set before the check, so a thread that adds a task or a report after the check sees that it must
-        // wake the loop.
+        // Set the flag before checking for work. A thread that adds a task or a report after the check then sees the
+        // flag, and wakes the loop.
         waiting = true;
         if (mailboxTasks.get() == 0 && report.get() == null && !stopRequested) {
             transport.await(nanos);
@@ -292,8 +293,8 @@ public final class EventLoop implements Runnable, CommitReports {
 
     private boolean onDatagram(ByteBuffer datagram, SocketAddress source) {
         if (!hasReceived) {
-            // Read the clock again. If this thread was descheduled since the last reading, that reading would make
-            // round trips seem too short.
+            // Read the clock again, because this thread may have been descheduled since the round began. An outdated
+            // time would make round trips seem too short.
             hasReceived = true;
             roundNanos = nanoClock.getAsLong();
         }
@@ -304,7 +305,7 @@ public final class EventLoop implements Runnable, CommitReports {
         // Tasks that arrive meanwhile wait for the next round, so that callers cannot delay the handling of datagrams.
         int bound = Math.min(mailboxTasks.get(), TASKS_PER_ROUND_MAX);
         for (int ran = 0; ran < bound; ran++) {
-            // Tasks that a failed node would not run are left for end(), which completes their futures.
+            // A failed node runs no tasks. Leave them in the mailbox, so that end() can fail their futures.
             Mail mail = node.isFailed() ? null : mailbox.poll();
             if (mail == null) {
                 return ran;

@@ -123,8 +123,8 @@ final class InProcessTransport implements Transport {
 
     @Override
     public void await(long nanosMax) throws IOException {
-        // The field is set before the check, so a sender that adds a datagram after the check sees that it must wake
-        // this loop.
+        // Set the field before checking the queue. A sender that adds a datagram after the check then sees the field,
+        // and wakes this loop.
         waiting = Thread.currentThread();
         if (queue.isEmpty() && socket != null) {
             socket.await(nanosMax);

@@ -157,9 +157,8 @@ final class Inbox {
     }
 
     /**
-     * Compares the sender's membership number with this node's, and returns whether the sender's messages may be acted
-     * on. If the sender knows a newer membership, its messages may depend on that membership, so no message is acted on
-     * until this node knows the membership too (rule M3).
+     * Returns whether the sender's messages may be given to the roles. The result is false while the sender knows a
+     * newer membership than this node, because the messages may depend on that membership (rule M3).
      */
     private boolean isOfKnownMembership(Peer from, List<Message> messages, long nowNanos) {
         int senders = reader.membershipNumber();
@@ -182,10 +181,10 @@ final class Inbox {
     }
 
     /**
-     * Adopts the memberships of an update if they are newer and credible. While an acceptor is still forming a log,
-     * only another acceptor can convince it that a log already exists, because other nodes may remember a log that is
-     * gone. A client keeps running while its cluster recovers, so it also adopts the memberships of a log that
-     * continues its own log.
+     * Adopts the memberships of an update if they are newer and credible. An acceptor that does not know a log yet
+     * believes only other acceptors, because the other nodes may remember a log that is gone. A client keeps running
+     * while its cluster recovers into a new log. So a client also adopts the memberships of a new log that continues
+     * the client's log.
      */
     private void adopt(Peer from, MembershipUpdate update, long nowNanos) {
         Memberships known = node.memberships();
@@ -199,8 +198,8 @@ final class Inbox {
     }
 
     /**
-     * Returns how long the loop may {@linkplain Link#restNanos sleep} to let more fragments arrive, as computed when
-     * the last fragment arrived over a link. The call resets that time to 0.
+     * Returns how long the loop may {@linkplain Link#restNanos sleep} to let more fragments arrive, and resets that
+     * duration to 0. The duration is computed whenever a fragment arrives over a link.
      */
     long takeRestNanos() {
         long nanos = restNanos;
@@ -288,7 +287,7 @@ final class Inbox {
     }
 
     /**
-     * Rejects fragments of a message that is longer than this type of sender may send. A fragment does not name the
+     * Rejects a fragment if the whole message is too long for the sender's type of node. A fragment does not name the
      * type of its message, so only the length can be checked.
      */
     private @Nullable RejectReason judgeFragments() {
@@ -330,7 +329,7 @@ final class Inbox {
 
     /**
      * Admits the sender if its datagram has a valid response to a challenge, and otherwise challenges the sender.
-     * Returns null if the sender is now admitted, and otherwise the reason for rejecting the datagram.
+     * Returns the reason for rejecting the datagram, or null if the sender is now admitted.
      */
     private @Nullable RejectReason admit(SocketAddress source, long nowNanos) {
         RejectReason rejected = RejectReason.NOT_ADMITTED;
@@ -343,8 +342,9 @@ final class Inbox {
                 if (rejected == null) {
                     return null;
                 }
-                // Before a change of members, the leader probes nodes with challenges of its own. A node may answer
-                // such a probe before it is admitted, and that answer must not be counted as a wrong token.
+                // Before a change of members, the leader sends challenges as probes, to check that nodes are reachable.
+                // A node may answer a probe before the node is admitted. That answer must not be counted as a wrong
+                // token.
                 rejected = Challenge.isProbe(response.token()) ? RejectReason.NOT_ADMITTED : rejected;
             } else if (message instanceof Challenge challenge) {
                 received = challenge;
@@ -384,8 +384,8 @@ final class Inbox {
     }
 
     /**
-     * Passes a challenge or a response to the roles if it belongs to a probe, by which the leader checks that a node is
-     * reachable. Any other token serves only to admit a sender, and needs no further handling.
+     * Gives the roles a probe, or the response to a probe. A probe is a challenge by which the leader checks that a
+     * node is reachable. All other challenges serve only to admit a sender, so the roles do not get them.
      */
     private void deliverProbe(Peer from, Message message, long token, long nowNanos) {
         if (Challenge.isProbe(token) && from.node.type() != NodeType.CLIENT) {

@@ -7,9 +7,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks which thread drives a node. Only one thread drives at a time, and it may leave the node to run a commit or a
- * side task. If that thread does not return soon, another thread takes over. Otherwise the node would be silent while
- * its disk is slow, and its peers would consider it dead.
+ * Tracks which thread drives a node. Only one thread drives the node at a time, and that thread may leave the node to
+ * run a commit or a side task. If the thread does not return soon, another thread takes over. Without the takeover, the
+ * node would be silent while its disk is slow, and its peers would consider the node dead.
  */
 final class LoopOwnership {
 
@@ -49,8 +49,8 @@ final class LoopOwnership {
     }
 
     /**
-     * Returns whether the calling thread drives the node. If the thread had left the node for a commit or a side task,
-     * this call takes the node back, unless the loop's other thread has taken over.
+     * Returns whether the calling thread drives the node. A thread that left the node for a commit or a side task gets
+     * the node back through this call. That fails if the loop's other thread has taken over meanwhile.
      */
     boolean isHere() {
         Thread self = Thread.currentThread();

@@ -215,9 +215,9 @@ public final class Node {
 
     /** Switches the node to new memberships, both for the datagrams that it sends and for its roles. */
     void adopt(Memberships recorded, long nowNanos) {
-        // Each node has its own lists of proposers and learners until the first change of members, which makes the
-        // leader's lists apply to all nodes. A proposer therefore adds the proposers and learners that the acceptors
-        // list, so that the change does not remove them.
+        // Until the first change of members, each node has its own lists of proposers and learners. That change makes
+        // the leader's lists apply to all nodes, and so would remove any node that the leader does not list. A proposer
+        // therefore extends its own lists by the proposers and learners that the acceptors list.
         Memberships newMemberships = recorded.withOwn(settings.type() == NodeType.PROPOSER
                 ? settings.layout().withProposersAndLearnersOf(recorded.newest().layout())
                 : settings.layout());
@@ -227,13 +227,13 @@ public final class Node {
         }
         if (newest.number() == 1 && newest.layout().acceptorIds().equals(settings.layout().acceptorIds())
                 && !newest.quorums().equals(settings.quorums())) {
-            // The log may have been formed with other quorums than this node's. Counting by different quorums would
-            // break rules S4 and S6.
+            // The log may have been formed with other quorum sizes than this node is configured with. Nodes that count
+            // votes by different quorum sizes would break rules S4 and S6.
             throw IncompatibleNodeException.ofQuorums(newest.quorums(), settings.quorums());
         }
         Continuation configured = settings.continuation();
-        // If the log continues no former log, it is enough to compare the configuration with the first membership that
-        // this node learns, because later memberships add no information.
+        // The configuration and the log must agree on which former log is continued. If the log continues no former
+        // log, only the first membership that this node learns is checked. Later memberships add no information.
         boolean wasJudged = memberships.number() > 0 && memberships.logId().equals(newMemberships.logId())
                 && !newMemberships.continues().isKnown();
         if (configured != null && settings.type() != NodeType.CLIENT && newest.number() > 0 && !wasJudged
@@ -268,8 +268,8 @@ public final class Node {
     }
 
     /**
-     * Sends this node's memberships to a peer, but only once they would survive a restart of this node, because the
-     * peer relies on the memberships permanently (rule S2).
+     * Sends this node's memberships to a peer, but only if they are durable. The peer relies on the memberships
+     * permanently, so they must survive a restart of this node (rule S2).
      */
     void tellMemberships(Peer peer) {
         if (runner.isDurable(membershipsCommit)) {
@@ -358,7 +358,9 @@ public final class Node {
         }
     }
 
-    /** The latest time for the next {@link #endRound}; {@link Long#MAX_VALUE} for no timer. */
+    /**
+     * Returns the time by which {@link #endRound} must be called next, or {@link Long#MAX_VALUE} if no timer is set.
+     */
     public long nextDeadlineNanos() {
         if (isDead()) {
             return Long.MAX_VALUE;
@@ -375,8 +377,8 @@ public final class Node {
     }
 
     /**
-     * Returns how many nanoseconds the loop may sleep before it reads again, because the fragments of a long message
-     * are arriving over a slow network. The call resets that time to 0.
+     * Returns how many nanoseconds the loop may sleep before it reads the socket again, and resets that duration to 0.
+     * The loop may sleep only while the fragments of a long message are arriving over a slow network.
      */
     public long takeRestNanos() {
         return inbox.takeRestNanos();

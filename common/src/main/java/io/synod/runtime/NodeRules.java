@@ -21,8 +21,8 @@ class NodeRules {
     }
 
     /**
-     * Returns whether a node sends its memberships to the sender. It does so when their membership numbers differ, so
-     * that whichever node has missed a change learns of that change (rule M3).
+     * Returns whether a node sends its memberships to the sender. The memberships are sent whenever the two nodes have
+     * different membership numbers. The node that has missed a change then learns of that change (rule M3).
      */
     boolean tellsMemberships(int senders, int own) {
         return senders != own;
@@ -30,8 +30,8 @@ class NodeRules {
 
     /**
      * Returns whether a node may take part in a log. The node's configuration and the log must agree on the instances
-     * that were taken over from a former log. A learner that takes over more instances than the log does would keep
-     * wrong values in the extra instances (rule M16).
+     * that were taken over from a former log. If a learner took over more instances than the log did, the learner would
+     * keep wrong values in the extra instances (rule M16).
      */
     boolean fits(Memberships log, Continuation configured) {
         return log.continuesAs(configured);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the type of the node
  * @param id its configured id, from 0; 0 for a client
- * @param incarnation drawn at random at process start, never 0
+ * @param incarnation identifies this run of the node's process. It is drawn at random at the start, and is never 0
  * @param clusterId identifies the cluster; datagrams of other clusters are dropped
  * @param layout the configured nodes of the cluster
  * @param datagramBytesMax the largest datagram that the node sends; it accepts larger datagrams
@@ -122,7 +122,10 @@ public record NodeSettings(
                 quorums, continuation);
     }
 
-    /** Returns settings with datagrams built on the heap, which is better if nodes start and stop in one process. */
+    /**
+     * Returns settings with which datagrams are built on the heap. Heap buffers are the better choice for a process
+     * that starts and stops nodes repeatedly.
+     */
     public NodeSettings withHeapBuffers() {
         return new NodeSettings(type, id, incarnation, clusterId, layout, datagramBytesMax, false, bounds, keys, levels,
                 quorums, continuation);

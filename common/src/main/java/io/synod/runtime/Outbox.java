@@ -22,16 +22,16 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Packs messages into datagrams, as many as fit into each datagram, and cuts large messages into fragments. If links
- * are in use, messages with values go through the links, and are sent at the end of the round after all other messages.
- * Buffers are reused, so their number is bounded by how many datagrams may be under construction at one time. Not
- * thread-safe.
+ * Packs messages into datagrams, as many as fit into each datagram, and cuts large messages into fragments. A
+ * {@link Link} is a connection to one peer that retransmits lost fragments. If links are in use, messages with values
+ * go through the links, and are sent at the end of the round after all other messages. Buffers are reused, so their
+ * number is bounded by how many datagrams may be under construction at one time. Not thread-safe.
  */
 final class Outbox {
 
     /**
-     * The number of rounds in which the response to a peer's challenge is repeated. The response goes into each round's
-     * first datagram to that peer.
+     * For how many rounds the response to a peer's challenge is repeated. In each of those rounds, the first datagram
+     * to that peer carries the response.
      */
     private static final int RESPONSES = 16;
 
@@ -145,9 +145,9 @@ final class Outbox {
     }
 
     /**
-     * Responds to a peer's challenge now, and again in the first datagram to that peer in each of the next rounds. If a
-     * single response were sent and lost, the peer would drop all datagrams of this node until the peer sent another
-     * challenge.
+     * Responds to a peer's challenge. The response is also repeated in the next rounds that send to that peer, because
+     * a single response could be lost. The peer would then drop all datagrams of this node until it had challenged this
+     * node again.
      */
     void respond(Peer peer, Challenge challenge) {
         ChallengeResponse response = new ChallengeResponse(challenge.token());
@@ -162,8 +162,8 @@ final class Outbox {
     }
 
     /**
-     * If this node is a client that could speak a higher protocol level, adds that level to the datagram. An operator
-     * can then see which clients an upgrade would cut off.
+     * Adds this node's highest protocol level to the datagram. Only a client does so, and only while the log is at a
+     * lower level. An operator can then see which clients an upgrade would cut off.
      */
     private void tellLevel(DatagramWriter writer) {
         if (settings.type() == NodeType.CLIENT && memberships.newest().level() < settings.levels().highest()) {
@@ -187,8 +187,9 @@ final class Outbox {
     }
 
     /**
-     * Sends one small message at once to the source address of a sender that has not answered a challenge yet. That
-     * sender is a client, or a node that is neither configured nor a member.
+     * Sends one small message immediately, to the source address of a received datagram. This method is for a sender
+     * that has not answered a challenge yet and has no configured address. Such a sender is a client, or a node that is
+     * neither configured nor a member.
      */
     void sendSingle(NodeId to, SocketAddress address, Message message) {
         DatagramWriter writer = take();
@@ -266,8 +267,8 @@ final class Outbox {
         DatagramWriter writer = take();
         peer.open = writer;
         if (peer.node.type() == NodeType.CLIENT && deadlineNanos != Long.MAX_VALUE) {
-            // A client waits for its datagram, so the datagram goes ahead of those that were held back to collect
-            // votes.
+            // A client is waiting for this datagram. So queue it ahead of the datagrams that were held back to collect
+            // more votes.
             open.addFirst(peer);
         } else {
             open.addLast(peer);

@@ -40,8 +40,8 @@ final class Peer {
 
     /**
      * The ciphers that decrypt the datagrams of the peer's current incarnation, the newest first. The peer derives a
-     * new cipher every 2^23 datagrams, and earlier datagrams may arrive late, so there is room for two ciphers for each
-     * configured key. {@link Seals} manages this field.
+     * new cipher every 2^23 datagrams, but datagrams under the previous cipher may still arrive late. So the array has
+     * room for two ciphers for each configured key. {@link Seals} manages this field.
      */
     final @Nullable DatagramCipher[] openers = new @Nullable DatagramCipher[2 * KeyRing.KEYS_MAX];
 
@@ -120,7 +120,8 @@ final class Peer {
     int highestLevel;
 
     /**
-     * The neighbours of this peer in the list by which {@link ClientTable} orders clients by when they were last heard.
+     * This peer's neighbours in the linked list of {@link ClientTable}. That list orders the clients by the time of
+     * their last datagram.
      */
     @Nullable
     Peer older;

@@ -22,15 +22,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whose datagrams are acted on (rule S11). Configured nodes are known by type and id, and clients by their
- * incarnation. All state of the guard is bounded in size.
+ * incarnation. An incarnation is one run of a process. All state of the guard is bounded in size.
  *
  * <p>An incarnation is admitted once it has answered a <em>challenge</em> by returning this node's token. Only a
  * running process can do that. So a late datagram of an earlier incarnation is not acted on, and does not displace the
- * current incarnation. A datagram that was recorded before this node started is refused too, because its sequence
- * number is below that of the response. An incarnation that was replaced is never admitted again.
+ * current incarnation. A replay of a datagram from before this node started is refused too, because its sequence number
+ * is lower than the sequence number of the answer to the challenge. An incarnation that was replaced is never admitted
+ * again.
  *
- * <p>A <em>stranger</em> is a node that is neither configured nor a member, and has missed a change of members. A
- * stranger is admitted at its source address, as a client is, but is only told the memberships.
+ * <p>A <em>stranger</em> is a node that is neither configured nor a member, and has missed a change of members. Like a
+ * client, a stranger is challenged and admitted at its source address. This node then only sends the memberships to the
+ * stranger.
  */
 final class PeerGuard {
 
@@ -86,8 +88,8 @@ final class PeerGuard {
     }
 
     /**
-     * Adds all members to the known nodes. Removed members stay known, so that a node that was down during its removal
-     * can learn of the removal from the nodes that it knows.
+     * Adds all members to the known nodes. Removed members stay known, because a member may have been down when it was
+     * removed. When such a node comes back, this node can tell it of its removal.
      */
     void use(Memberships memberships) {
         membershipNumber = memberships.number();
@@ -195,8 +197,8 @@ final class PeerGuard {
     }
 
     /**
-     * Returns whether the sender of the current datagram is answered at its source address, because this node has no
-     * configured address for it.
+     * Returns whether answers go to the source address of the current datagram. That is the case if this node has no
+     * configured address for the sender.
      */
     boolean isKnownByAddress() {
         return knownByAddress;
@@ -238,8 +240,8 @@ final class PeerGuard {
                     : RejectReason.NOT_ADMITTED;
         }
         if (knownByAddress && !source.equals(sender.address)) {
-            // A sender at a new address is challenged again, unless its sequence number was seen before. In that case
-            // someone at the new address is replaying the datagram.
+            // The sender appears at a new address. If the sequence number is new, the sender is challenged again. If
+            // the number was seen before, someone at the new address is replaying the datagram.
             return sender.window.isNew(header.sequence()) ? RejectReason.NOT_ADMITTED : RejectReason.REPLAYED;
         }
         if (!sender.window.accept(header.sequence())) {
@@ -251,7 +253,7 @@ final class PeerGuard {
         return null;
     }
 
-    /** Returns the sender of the current datagram; null for a client that is not known. */
+    /** Returns the sender of the current datagram; null if that sender is not known. */
     @Nullable
     Peer peer() {
         return peer;
@@ -301,8 +303,9 @@ final class PeerGuard {
 
     /**
      * Returns whether a challenge may be sent now to the sender of the current datagram, which is not admitted yet. If
-     * so, the challenge is counted as sent. A sender without a configured address gets no challenge that is longer than
-     * its own datagram, because the challenge goes to a source address that may be forged.
+     * so, the challenge is counted as sent. If the sender has no configured address, the challenge goes to the
+     * datagram's source address, which may be forged. Such a challenge is therefore sent only if it is no longer than
+     * the received datagram.
      */
     boolean mayChallenge(DatagramReader header, long nowNanos) {
         Peer named = peer;

@@ -12,8 +12,8 @@ import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
 /**
- * The links of a node. This class creates a peer's link on first use, and tracks which links have work to do. Not
- * thread-safe.
+ * The links of a node. A {@link Link} is the connection to one peer that carries the messages with values. This class
+ * creates a peer's link on first use, and tracks which links have work to do. Not thread-safe.
  */
 final class PeerLinks implements Links {
 
@@ -32,8 +32,8 @@ final class PeerLinks implements Links {
     }
 
     /**
-     * Turns links on or off according to the level of the new memberships. If the node changes to another log, all
-     * queued messages are dropped, because most messages do not name their log.
+     * Turns links on or off according to the protocol level of the new memberships. If the node changes to another log,
+     * all queued messages are dropped, because most messages do not say which log they belong to.
      */
     void use(Memberships before, Memberships now) {
         used = now.newest().level() >= Levels.LINKS;
@@ -42,7 +42,7 @@ final class PeerLinks implements Links {
         }
     }
 
-    /** Drops the messages of all links that the peers have not acknowledged yet. */
+    /** Drops the unacknowledged messages of all links. */
     void giveUp() {
         active.forEach(peer -> of(peer).giveUp());
     }

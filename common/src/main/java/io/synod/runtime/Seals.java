@@ -79,8 +79,8 @@ final class Seals {
     /**
      * Opens a sealed datagram.
      *
-     * @param sender the peer that the datagram's header names, whatever incarnation the header has; null for a client
-     *     that is not known
+     * @param sender the peer that the datagram's header names, or null if that peer is not known. The header's
+     *     incarnation may differ from the peer's current incarnation
      * @return null if the datagram was opened, otherwise the reason for rejecting it
      */
     @Nullable

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class SideTasks {
 
     private static final long QUICK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(2);
-    /** After a slow task, the loop runs no side task itself for that task's duration times this factor. */
+    /**
+     * After a slow side task, the loop leaves side tasks to their own threads for a while. That pause is this many
+     * times as long as the slow task took.
+     */
     private static final int PAUSE_FACTOR = 10;
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 

@@ -7,9 +7,9 @@ import java.util.List;
 public interface Storage {
 
     /**
-     * Makes {@code writes} durable, in order. The result is reported to {@link Node#committed} or
-     * {@link Node#commitFailed} with this number, on the loop's thread, either during this call or later. This method
-     * is called on the loop's thread, and is not called again before that report.
+     * Makes {@code writes} durable, in order. The result is reported with this commit's number to
+     * {@link Node#committed} or {@link Node#commitFailed}. The report is made on the loop's thread, either during this
+     * call or later. This method is called on the loop's thread, and is not called again before that report.
      *
      * @param number rises by one with each commit, from 1
      * @param writes one or more writes. The store may read the list from any one thread, but only until it reports the
@@ -18,8 +18,8 @@ public interface Storage {
     void commit(long number, List<Write> writes);
 
     /**
-     * Returns whether the store has left the current commit for the loop to perform, by a call of {@link #commitHere}.
-     * Called on the loop's thread.
+     * Returns whether the store expects the loop to perform the current commit by calling {@link #commitHere}. Called
+     * on the loop's thread.
      */
     default boolean leavesCommit() {
         return false;

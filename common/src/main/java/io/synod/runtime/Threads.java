@@ -14,8 +14,8 @@ public final class Threads {
     private Threads() {}
 
     /**
-     * Runs a stop action with the thread's interrupt flag cleared, and restores the flag afterwards. An interrupted
-     * stop would skip its waits and leave stores open.
+     * Runs a stop action with the thread's interrupt flag cleared, and restores the flag afterwards. With the flag set,
+     * the action would skip its waits and leave stores open.
      */
     public static void despiteInterrupt(Runnable stop) {
         boolean interrupted = Thread.interrupted();

@@ -5,16 +5,17 @@ import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.Message;
 
 /**
- * Decides whether a datagram with votes for a proposer or a learner is held back, so that the votes of the next
- * instances can join it as a <em>bundle</em>. Votes are bundled only while instances follow each other closely.
- * Bundling saves work because each datagram wakes a process, and no client waits for these datagrams. Reads no clock.
- * Not thread-safe.
+ * Decides whether to hold back a datagram that carries votes to a proposer or a learner. The votes for the next
+ * instances can then go into the same datagram, which is called a <em>bundle</em>. Votes are bundled only while
+ * instances follow each other closely. Bundling saves work, because each datagram wakes the receiving process. No
+ * client waits for these datagrams. Reads no clock. Not thread-safe.
  */
 final class VoteBundle {
 
     /**
-     * A datagram that collects votes is sent at each instance that is a multiple of this number, so that all acceptors
-     * send at the same instances. The number equals how many small batches a leader keeps undecided by default.
+     * A datagram that collects votes is sent as soon as it gets the vote for an instance that is a multiple of this
+     * number. So all acceptors send at the same instances. By default, a leader keeps the same number of small batches
+     * undecided at a time.
      */
     private static final int INSTANCES = 4;
     /**
@@ -23,10 +24,10 @@ final class VoteBundle {
      */
     static final long GAP_NANOS = 999_000;
     /**
-     * Votes are held back only while {@code credit} is at least this number. A round whose vote closely follows the
-     * previous vote adds 1 to the credit, and a longer gap subtracts this number. This protects an application that
-     * waits for each value to be delivered before it submits the next value: it is delayed only once in this many
-     * instances.
+     * Votes are held back only while {@code credit} is at least this number. The credit rises by 1 in each round whose
+     * vote closely follows the previous vote. It falls by this number after a longer gap between votes. The credit
+     * protects an application that waits for the delivery of each value before it submits the next value. Such an
+     * application is delayed only once in this many instances.
      */
     private static final int GAP_COST = 64;
     private static final int CREDIT_MAX = 8 * GAP_COST;

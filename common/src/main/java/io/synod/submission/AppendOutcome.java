@@ -8,8 +8,8 @@ import java.util.List;
 public sealed interface AppendOutcome {
 
     /**
-     * The append ended in one of the ways in which a single value can end. Either it is in the log, beginning at the
-     * position in {@code outcome}, or it was refused for a reason other than a conflict, or its outcome is unknown.
+     * The append has an outcome that a single value could also have: it was decided, it was refused, or its outcome is
+     * unknown. A decided append begins at the position in {@code outcome}. A refusal here is never for a conflict.
      */
     record Submitted(ValueOutcome outcome) implements AppendOutcome {}
 
@@ -17,15 +17,15 @@ public sealed interface AppendOutcome {
      * A stream has changed, or a consumer is not at the expected position. No part of the append is delivered, or ever
      * will be (rule T7).
      *
-     * @param conflicts the conditions and moves that failed; at least one
+     * @param conflicts the failed conditions and the failed moves of consumers; at least one entry
      */
     record Conflicting(LogId log, List<Conflict> conflicts) implements AppendOutcome {}
 
     /**
      * A condition that failed, or a consumer that could not be moved.
      *
-     * @param actual for a stream, the position of its first value at or after the expected place; for a consumer, its
-     *     position or {@link Place#NOWHERE}
+     * @param actual for a stream, the position of the stream's first value at or after {@code expected}. For a
+     *     consumer, the consumer's position, or {@link Place#NOWHERE} if the consumer does not exist
      */
     record Conflict(boolean isOfConsumer, String name, Place expected, Place actual) {}
 
@@ -39,7 +39,7 @@ public sealed interface AppendOutcome {
     enum Obstacle {
         /** The cluster has not been upgraded to support streams (rule T12). */
         NOT_UPGRADED,
-        /** The log is no longer retained at the position that a condition names (rule T6). */
+        /** A condition names a position that retention has dropped from the log (rule T6). */
         GONE,
         /** A position in the append belongs to another log (rule T11). */
         OTHER_LOG,

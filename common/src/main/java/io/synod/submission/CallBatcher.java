@@ -9,10 +9,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups the calls of many threads into batches, called turns, that are sent one after the other. A turn carries either
- * all waiting commands, or one question whose answer serves all waiting queries. Threads often call again as soon as
- * they get their outcomes, so their next commands join the same turn and share an instance. Without turns, each command
- * would be sent by itself, and queries would always wait for the commands of other threads.
+ * Groups the calls of many threads into batches, called turns, that are sent one after the other. A call is a command
+ * or a query. A turn carries either all waiting commands, or one <em>question</em>. The question is a single request to
+ * the cluster, and its answer serves all waiting queries. Threads often call again as soon as they get their outcomes.
+ * Their next commands then join the same turn, and share an instance of the log. Without turns, each command would be
+ * sent by itself, and queries would always wait for the commands of other threads.
  *
  * <p>A call that arrives during a turn waits for a later turn. So a query is always served by a question that was asked
  * after the query began. Thread-safe.
@@ -112,8 +113,9 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * Returns the empty turn during which calls are collected, and creates it if there is no turn. Returns null while a
-     * turn with calls is in progress. The first caller that resumes after yielding ends the empty turn.
+     * Returns the gathering turn, which is an empty batch that only lets calls accumulate. If no turn is in progress, a
+     * gathering turn is created. Returns null while a turn with calls is in progress. Each caller yields in
+     * {@link #begin}, and the first caller that runs again ends the gathering turn.
      */
     private @Nullable Turn gather() {
         if (current == null) {
@@ -123,8 +125,8 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * Stops collecting calls and sends them. The thread yields first, so that the threads that were woken by the
-     * previous turn's outcomes can add their calls.
+     * Stops collecting calls and sends them. The outcomes of the previous batch (turn) have just woken other threads.
+     * This thread yields first, so that those threads can still add their next calls.
      */
     @SuppressWarnings("ThreadPriorityCheck") // the yield only affects how many calls share a turn
     private void begin(@Nullable Turn gathering) {

@@ -20,9 +20,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Submits atomic appends, and finds out the reason when an append is refused. Learners check conditions against a table
- * that holds only the most recently written streams, so a condition with an old position may fail although its stream
- * is unchanged. Such an append is submitted again with a newer position (rule T6). Thread-safe.
+ * Submits atomic appends, and finds out the reason when an append is refused. Learners check the conditions of an
+ * append against a table that holds only the most recently written streams. So a condition with an old position may
+ * fail although its stream is unchanged. Such an append is submitted again with a newer position (rule T6).
+ * Thread-safe.
  */
 public final class ConditionalAppends {
 
@@ -41,8 +42,8 @@ public final class ConditionalAppends {
     private static final int EXPLAINING_BYTES_MAX = 64 << 20;
 
     /**
-     * The memory that is counted for each refused append while a thread asks a learner for the reason, in addition to
-     * the append's values.
+     * While a thread asks a learner why an append was refused, the append counts against a memory limit. It counts with
+     * the size of its values plus this many bytes.
      */
     private static final int EXPLAINING_OVERHEAD_BYTES = 16 << 10;
 
@@ -59,8 +60,8 @@ public final class ConditionalAppends {
     private final AtomicLong numbers = new AtomicLong();
 
     /**
-     * The log that is known to support streams. The field is null until learners have confirmed the support. It holds
-     * {@link LogId#UNKNOWN} if the submitter knew no log when they confirmed it.
+     * The log that is known to support streams. The field is null until learners have confirmed the support. The field
+     * holds {@link LogId#UNKNOWN} if the submitter did not know its log's id at the time of that confirmation.
      */
     private volatile @Nullable LogId supported;
 
@@ -121,8 +122,8 @@ public final class ConditionalAppends {
 
     /**
      * Submits an append. The call may block until the submitter has room. The first call also waits for answers from
-     * learners. So does a call that names a former log, and a call that names a log when no append was decided in the
-     * last two seconds.
+     * learners. A later call waits for a learner if {@code log} is a known id that may be outdated. That is the case if
+     * {@code log} is a former log, or if no append was decided in the last two seconds.
      *
      * @param key the idempotency key; null if and only if {@link AtomicAppend#hasKey} is false
      * @param log the log that the append's positions belong to; {@link LogId#UNKNOWN} stands for the present log
@@ -172,8 +173,8 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Starts a thread that finds out why an append was refused. The append no longer counts against the submitter's
-     * memory limit, so the appends that wait for such a thread need a memory bound of their own.
+     * Starts a thread that finds out why an append was refused. A refused append no longer counts against the
+     * submitter's memory limit. So a separate limit bounds the memory of the appends that these threads hold.
      */
     private void explainSoon(AtomicAppend append, @Nullable Bytes key, LogId log, long endNanos,
             Consumer<AppendOutcome> outcome) {
@@ -203,8 +204,9 @@ public final class ConditionalAppends {
             } else if (key == null) {
                 outcome.accept(conflicting);
             } else {
-                // Another copy of this append, with the same key, may have succeeded after this copy was refused, and
-                // so have caused the conflict. Submitting the append once more detects that case (rules T4, T7).
+                // A duplicate of this append, with the same key, may have succeeded after this attempt was refused. The
+                // conflict that the learner found may then come from that duplicate. Submitting the append once more
+                // detects that case (rules T4, T7).
                 submitter.submit(append.toBytes(), key, result -> outcome
                         .accept(isConflict(result) ? conflicting
                                 : new AppendOutcome.Submitted(result)));
@@ -236,7 +238,10 @@ public final class ConditionalAppends {
         return conflicts;
     }
 
-    /** Returns the append with each condition moved to the position up to which its stream was found unchanged. */
+    /**
+     * Returns the append with newer positions in its conditions. A learner has found each stream unchanged up to some
+     * position, and the stream's condition now begins at that position.
+     */
     private static AtomicAppend renewed(AtomicAppend append, AppendFindings findings, long endNanos)
             throws StreamCalls.ImpossibleException {
         List<AtomicAppend.Condition> conditions = new ArrayList<>();
@@ -265,8 +270,8 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Asks the learners in turn to check an append's conditions and moves. If one learner no longer retains a position,
-     * the other learners are asked too.
+     * Asks the learners in turn to check an append's conditions and its moves of consumers. If one learner no longer
+     * retains a position, the other learners are asked too.
      *
      * @param log the log that the positions belong to; {@link LogId#UNKNOWN} stands for the present log
      */

@@ -4,21 +4,22 @@ import io.synod.protocol.stream.StreamLimits;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when an idle consumer, which finds no values of its streams, should store the position up to which it has
- * searched the log. The consumer must store its position now and then, or else retention would drop that position, and
- * the consumer would seem to lag. But storing a position (a move) takes an instance itself, so idle consumers must not
- * keep causing each other to move. Not thread-safe.
+ * Decides when an idle consumer should store its position. A consumer is idle while it searches the log and finds no
+ * values of its streams. It must still store its position now and then. Otherwise retention would drop the stored
+ * position, and the consumer would seem to lag. But storing a position (a move) adds an instance to the log, which puts
+ * the other idle consumers behind again. So idle consumers must not keep causing each other to move. Not thread-safe.
  */
 public final class ConsumerPace {
 
     /**
-     * An idle consumer whose stored position lags by at most this many instances stores a new position only after
-     * {@link #QUIET_NANOS}.
+     * A lag of up to this many instances counts as small. An idle consumer with a small lag waits for
+     * {@link #QUIET_NANOS} before it stores a new position.
      */
     private static final long FEW_INSTANCES = 64;
     /**
-     * An idle consumer whose stored position lags by more than this many instances stores a new position after the
-     * shortest wait. Other consumers cannot cause so many instances just by storing their positions.
+     * A lag of more than this many instances counts as large. An idle consumer with a large lag waits only for
+     * {@link #WAIT_NANOS_MIN} before it stores a new position. Other consumers cannot cause so many instances just by
+     * storing their positions.
      */
     private static final long MANY_INSTANCES = 2L * StreamLimits.CONSUMERS_MAX;
     private static final long QUIET_NANOS = TimeUnit.HOURS.toNanos(1);
@@ -44,8 +45,8 @@ public final class ConsumerPace {
     }
 
     /**
-     * Records that the consumer has stored its position. Each time that it does so while idle, the wait until the next
-     * time doubles, up to a minute.
+     * Records that the consumer has stored its position. While the consumer is idle, each call doubles the wait before
+     * the position is stored again, up to a minute.
      *
      * @param isIdle whether the consumer has found no value since it last stored its position
      */

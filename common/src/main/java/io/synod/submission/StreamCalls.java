@@ -11,7 +11,7 @@ import java.io.IOException;
  */
 public interface StreamCalls {
 
-    /** Thrown when a call fails for a reason that asking another learner would not remove. */
+    /** Thrown when a call fails and asking another learner would not help. */
     final class ImpossibleException extends Exception {
 
         private static final long serialVersionUID = 1L;
@@ -35,7 +35,7 @@ public interface StreamCalls {
     int streamLevel() throws IOException, InterruptedException;
 
     /**
-     * Asks the learner to check an append's conditions and moves against the log.
+     * Asks the learner to check an append's conditions and its moves of consumers against the log.
      *
      * @param log the log that the append's positions belong to; {@link LogId#UNKNOWN} stands for the present log
      */

@@ -139,8 +139,8 @@ public final class DatagramBatch {
     }
 
     /**
-     * Records datagrams from one source that the operating system has written into the memory after the batch's last
-     * datagram.
+     * Adds datagrams that the operating system has already written into the batch's memory, directly after the batch's
+     * last datagram. All of these datagrams come from one source.
      *
      * @param bytes their total length
      * @param eachBytes the length of each datagram except the last
@@ -159,9 +159,9 @@ public final class DatagramBatch {
     }
 
     /**
-     * Returns how many datagrams, from index {@code first} on, form a <em>run</em> that one system call can send; at
-     * least 1. The datagrams of a run have the same destination, and all except the last have the same length. Together
-     * they are no larger than the largest possible datagram.
+     * Returns the number of datagrams in the <em>run</em> that begins at index {@code first}; at least 1. A run is a
+     * sequence of datagrams that one system call can send. The datagrams of a run have the same destination, and all
+     * except the last have the same length. Together they are no larger than the largest possible datagram.
      */
     int runFrom(int first, int countMax) {
         int eachBytes = length(first);

@@ -20,8 +20,8 @@ public final class DatagramSizes {
 
     /**
      * Returns the size in bytes of the largest datagram that a socket should send. The size follows from the MTU of the
-     * interface that has the socket's address. For the wildcard address, the size follows from the smallest MTU of the
-     * interfaces that are up, and is at most the size that Ethernet carries.
+     * interface that has the socket's address. For the wildcard address, the smallest MTU of all interfaces that are up
+     * is used instead. The size is then also limited to what fits into an Ethernet frame.
      */
     public static int of(InetAddress bind) {
         try {

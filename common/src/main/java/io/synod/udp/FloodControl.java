@@ -3,9 +3,9 @@ package io.synod.udp;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when refused datagrams amount to a flood, and when datagrams of unknown sources may be read during a flood.
- * During a flood, unknown sources are read for only a small share of the time. A flood begins when many datagrams are
- * refused, and ends when the node has kept up with the unknown sources for a while.
+ * Detects a flood of refused datagrams, and limits the time that the node spends on the flood. A flood begins when many
+ * datagrams are refused. During a flood, the datagrams of unknown sources are read for only a small share of the time.
+ * The flood ends when the node has kept up with those datagrams for a while.
  *
  * <p>During a flood, each source whose datagrams are acted on gets its own socket ({@link SourceSockets}). To find
  * these sources, all datagrams are still read as usual at the start of the flood. Reads no clock. Not thread-safe.
@@ -21,15 +21,15 @@ final class FloodControl {
     static final long WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /**
-     * For this long at the start of a flood, all datagrams are still read, to find the sources of valid datagrams. The
-     * time covers ten heartbeats.
+     * The length of the first phase of a flood. In that phase all datagrams are still read, to find the sources of
+     * valid datagrams. The phase lasts as long as ten heartbeats.
      */
     static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** During a flood, unknown sources are read for {@code 1 / SHARE} of the time. */
     static final int SHARE = 50;
 
-    /** A flood ends when, for this long, the node has kept up with the datagrams of unknown sources. */
+    /** A flood ends once the node has kept up with the datagrams of unknown sources for this long. */
     static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
@@ -58,14 +58,17 @@ final class FloodControl {
         refusedInWindow = 0;
     }
 
-    /** When unknown sources may next be read, while they are read for only a share of the time. */
+    /**
+     * Returns the time at which unknown sources may next be read. The time applies only while {@link #isLimited} is
+     * true.
+     */
     long nextReadNanos() {
         return nextReadNanos;
     }
 
     /**
-     * Records how many datagrams were refused in one read. During a flood the caller records only the datagrams of
-     * unknown sources, and otherwise all datagrams.
+     * Records how many datagrams were refused in one read. Normally the caller counts all datagrams. During a flood it
+     * counts only the datagrams of unknown sources.
      *
      * @param read how many datagrams were read
      * @param refused how many of them were not acted on
@@ -90,7 +93,8 @@ final class FloodControl {
             return;
         }
         nextReadNanos = nowNanos + Math.max(PAUSE_NANOS_MIN, (SHARE - 1) * spentNanos);
-        // If more datagrams arrive than can be read but most of them are valid, the cause is real load and not a flood.
+        // Unread datagrams prolong the flood only if most datagrams of this read were refused. If most were valid, the
+        // node is behind because of real load.
         if (many || (!all && 2 * refused > read)) {
             quietSinceNanos = nowNanos;
         } else if (nowNanos - quietSinceNanos > QUIET_NANOS) {

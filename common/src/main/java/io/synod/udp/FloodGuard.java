@@ -18,8 +18,8 @@ import java.util.function.LongSupplier;
 /**
  * Keeps a flood of refused datagrams from crowding out valid datagrams. During a flood, each source of valid datagrams
  * gets its own socket ({@link SourceSockets}). The <em>common</em> socket, which is the node's normal socket, then
- * receives only the datagrams of unknown sources, and is read as {@link FloodControl} allows. Only one thread may call
- * the methods, except {@link #socketsOpen}.
+ * receives only the datagrams of unknown sources, and is read as {@link FloodControl} allows. Any thread may call
+ * {@link #socketsOpen}, but only one thread may call the other methods.
  */
 final class FloodGuard {
 
@@ -91,9 +91,9 @@ final class FloodGuard {
     }
 
     /**
-     * Fills an empty batch from the sockets of single sources, and from the common socket if unknown sources may be
-     * read now. Datagrams from the common socket fill at most half of the batch. The two kinds of socket take turns in
-     * being read first.
+     * Fills an empty batch from two kinds of socket. The sockets that each serve one known source are always read. The
+     * common socket, which serves all unknown sources, is read only when {@link FloodControl} allows it. Datagrams from
+     * the common socket fill at most half of the batch. The two kinds of socket take turns in being read first.
      */
     void receive(DatagramBatch batch, int datagramsMax) throws IOException {
         begunNanos = nanoClock.getAsLong();
@@ -142,15 +142,19 @@ final class FloodGuard {
         }
     }
 
-    /** Keeps the datagrams of unknown sources from waking the selector while they may be read only part of the time. */
+    /**
+     * Sets whether the datagrams of unknown sources wake the selector. They must not wake it while their reading is
+     * limited to a share of the time.
+     */
     private void listen(boolean limited) {
         commonKey.interestOps(limited ? 0 : SelectionKey.OP_READ);
     }
 
     /**
-     * Ends the flood in two calls. The first call counts the datagrams that the kernel dropped at the sockets of single
-     * sources, and the second call closes those sockets. Counting takes a while, so the extra round reads the datagrams
-     * that arrive meanwhile.
+     * Ends the flood, which takes two calls of this method. The first call counts the datagrams that the kernel dropped
+     * at the per-source sockets. The second call closes those sockets. Counting takes a while, and more datagrams
+     * arrive meanwhile. The loop reads those datagrams between the two calls, so that closing the sockets does not lose
+     * them.
      */
     private void endOnceCounted() throws IOException {
         if (areDropsCounted) {

@@ -33,8 +33,8 @@ final class ForeignFunctions {
 
     /**
      * Links a function of the C library whose arguments and result are {@code int} or {@code long}. The handle takes an
-     * extra first argument of type {@code Object}, which is a {@linkplain #segmentOf segment} in which the call stores
-     * {@code errno}.
+     * extra first argument of type {@code Object}. That argument is a {@linkplain #segmentOf memory segment}, in which
+     * the call stores {@code errno}.
      */
     static MethodHandle link(String name, MethodType signature) {
         Class<?> linkerType = type("Linker");

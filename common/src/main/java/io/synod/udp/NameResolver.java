@@ -12,8 +12,8 @@ public interface NameResolver {
 
     /**
      * Returns the system's resolver. By default Java caches a successful lookup for 30 s and a failed lookup for 10 s.
-     * This method lowers the time for successful lookups to 5 s, unless that time is configured, and the time for
-     * failed lookups to 1 s.
+     * This method lowers the cache time of failed lookups to 1 s. It also lowers the cache time of successful lookups
+     * to 5 s, unless that time is already configured.
      */
     static NameResolver system() {
         setIfUnset("networkaddress.cache.ttl", "5");

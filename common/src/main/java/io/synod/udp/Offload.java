@@ -21,8 +21,8 @@ final class Offload {
     private static final String LINKING = "NIO (the native calls are being linked)";
 
     /**
-     * Once sending several datagrams in one call has failed for this many destinations, it is turned off for all
-     * destinations.
+     * Sending several datagrams in one call can fail for a destination. Once it has failed for this many destinations,
+     * datagrams are sent one by one to all destinations.
      */
     private static final int EXCEPTED_MAX = 64;
 
@@ -81,7 +81,7 @@ final class Offload {
         }
     }
 
-    /** Switches to the native calls if they are linked. It may be called only while no other socket shares the port. */
+    /** Switches to the native calls if they are linked. Call this method only while no other socket shares the port. */
     void adopt() {
         if (linked) {
             linked = false;
@@ -142,8 +142,8 @@ final class Offload {
     }
 
     /**
-     * Gives a listener the description from {@link #path} once offload or NIO is chosen, and whenever the description
-     * changes.
+     * Sets a listener for the description that {@link #path} returns. The listener is called as soon as offload or NIO
+     * is chosen, and again whenever the description changes.
      */
     synchronized void watch(Consumer<String> newListener) {
         listener = newListener;

@@ -95,8 +95,8 @@ final class OffloadSocket {
         for (String number : open == null ? new String[0] : open) {
             int candidate = Integer.parseInt(number);
             header.putInt(NAME_LENGTH, NativeAddress.BYTES_MAX);
-            // A TCP socket may have the same port, but it refuses UDP_SEGMENT, so setting that option rules it out. On
-            // a UDP socket the value 0 has no effect.
+            // A TCP socket may have the same port. Setting UDP_SEGMENT to 0 tells the two kinds apart: it fails on a
+            // TCP socket, and has no effect on a UDP socket.
             if (calls.getsockname(candidate, name.pointer(), headerPointer + NAME_LENGTH) == 0
                     && local.equals(name.read()) && setOption(candidate, UDP_SEGMENT, 0)) {
                 return candidate;

@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses of the configured nodes. An address only says where to send, because the sender of a datagram is
- * identified by the id in its header. Any thread may ask for an address, and the call never blocks.
+ * The addresses of the configured nodes. An address is used only for sending. The sender of a received datagram is
+ * identified by the id in the datagram's header. Any thread may ask for an address, and the call never blocks.
  *
- * <p>The directory resolves host names on its own thread. It tries a name every second until that succeeds, and then
- * every ten seconds. While a peer is silent, its name is resolved every second again, because the peer may have
- * restarted at another address.
+ * <p>The directory resolves host names on its own thread. It looks up a name every second until the name is resolved,
+ * and every ten seconds after that. While a peer is silent, its name is resolved every second again, because the peer
+ * may have restarted at another address.
  */
 public final class PeerDirectory implements AutoCloseable {
 
@@ -70,8 +70,8 @@ public final class PeerDirectory implements AutoCloseable {
     public static final long RESOLVE_INTERVAL_NANOS = 1_000_000_000L;
 
     /**
-     * Once in this many rounds of lookups, the names of all peers are looked up, including peers that are not silent.
-     * This is needed because a peer that has moved to another address can still send, although it receives nothing.
+     * The names of all peers are looked up once in this many rounds of lookups. Looking up only silent peers would not
+     * be enough. A peer that has moved to another address receives nothing from this node, but can still send.
      */
     static final int LOOKUPS_PER_FULL = 10;
 
@@ -96,8 +96,8 @@ public final class PeerDirectory implements AutoCloseable {
      *
      * @param peers the configured nodes
      * @param resolver looks up names
-     * @param onMove is called on the directory's thread when a peer gets a new address, and is also given the previous
-     *     address. It is called too when a peer has no address yet and its name cannot be resolved
+     * @param onMove is called when a peer gets a new address, with the peer and its previous address. It is also called
+     *     when the name of a peer without an address cannot be resolved. It runs on the directory's thread
      */
     public PeerDirectory(Map<NodeId, PeerAddress> peers, NameResolver resolver,
             BiConsumer<Peer, @Nullable InetSocketAddress> onMove) {

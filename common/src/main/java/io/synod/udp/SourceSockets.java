@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Extra sockets that share the port of the node's normal socket, which is called the <em>common</em> socket. Each extra
  * socket is connected to one source. The kernel puts the datagrams of that source into the extra socket's own buffer,
- * however full the common socket's buffer is. These sockets only receive, and only one thread uses them.
+ * so they arrive even if the common socket's buffer is full. These sockets only receive, and only one thread uses them.
  */
 final class SourceSockets {
 
@@ -36,7 +36,8 @@ final class SourceSockets {
     private static final int RECEIVE_BUFFER_BYTES_MAX = 2 << 20;
 
     /**
-     * When no more sockets may be opened, a source that has been silent for this long loses its socket to a new source.
+     * A source that has been silent for this long can lose its socket to a new source. That happens only when no more
+     * sockets may be opened.
      */
     static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -76,8 +77,8 @@ final class SourceSockets {
     /**
      * Creates an empty set of sockets.
      *
-     * @param drops counts the datagrams that the kernel dropped at the buffers of source sockets that have since been
-     *     closed
+     * @param drops a counter of the datagrams that the kernel dropped. When a source's socket is closed, the drops at
+     *     that socket are added to this counter
      */
     SourceSockets(DatagramChannel common, Selector selector, StandardProtocolFamily family, InetSocketAddress local,
             int receiveBufferBytes, LongAdder drops) {
@@ -122,8 +123,8 @@ final class SourceSockets {
         if (wanted.isEmpty()) {
             return;
         }
-        // A socket can join a port only if all sockets at that port allow sharing. Sharing is allowed only while the
-        // new sockets are opened, so that at any other time a second process cannot bind the same port.
+        // A socket can join a port only if all sockets at that port allow sharing. But while sharing is allowed, a
+        // second process could bind the port too. So sharing is turned on only while the new sockets are being opened.
         try {
             share(true);
             for (InetSocketAddress source : wanted) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If {@link #judged} detects a flood of refused datagrams, each source of valid datagrams gets its own socket at the
  * same port until the flood is over. Datagrams of unknown sources are then read for only a fiftieth of the time. So a
- * flood takes no buffer space away from the valid datagrams, and only little time.
+ * flood takes no buffer space away from the valid datagrams, and costs the node little time.
  *
  * <p>Only one thread at a time may receive, call {@code judged}, send and wait. Any thread may call {@link #open},
  * {@link #close}, {@link #wakeup} and the methods that only report state.
@@ -127,7 +127,10 @@ public final class UdpEndpoint implements AutoCloseable {
         return s == null ? 0 : s.sendBufferBytes;
     }
 
-    /** Describes whether datagrams are sent and received by offload or by NIO, and for NIO gives the reason. */
+    /**
+     * Describes how datagrams are sent and received: by offload, which handles many datagrams in one system call, or by
+     * NIO. For NIO, the description says why offload is not used.
+     */
     public String path() {
         Socket s = socket;
         return s == null ? "none (the socket is closed)" : s.offload.path();
@@ -140,9 +143,10 @@ public final class UdpEndpoint implements AutoCloseable {
     }
 
     /**
-     * Gives a listener the description from {@link #path} once offload or NIO is chosen, and whenever the description
-     * changes. The listener may be called on any thread. If the endpoint is not open, the listener is never called,
-     * because a loop that fails at once closes its endpoint while the node is still starting.
+     * Sets a listener for the description that {@link #path} returns. The listener is called as soon as offload or NIO
+     * is chosen, and again whenever the description changes. It may be called on any thread. If the endpoint is not
+     * open, this method does nothing. That is no error, because a loop can fail and close its endpoint while the node
+     * is still starting.
      */
     public void watchPath(Consumer<String> listener) {
         Socket s = socket;
@@ -166,7 +170,7 @@ public final class UdpEndpoint implements AutoCloseable {
         if (open.isEmpty()) {
             return open;
         }
-        // While the socket of a single source is being closed, its drops may be missing from the sum for a moment. A
+        // While a per-source socket is being closed, that socket's drops may be missing from the sum for a moment. A
         // counter must never fall, so the highest sum so far is returned.
         return OptionalLong.of(drops.accumulateAndGet(open.getAsLong() + counters.sourceSocketDrops.sum(), Math::max));
     }

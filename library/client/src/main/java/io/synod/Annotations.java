@@ -119,8 +119,9 @@ final class Annotations {
     }
 
     /**
-     * Returns whether a method is a public method of {@link Object}, and is marked neither as a command nor as a query.
-     * A proxy answers such a method by itself, even if the interface redeclares the method.
+     * Returns whether a method is one of the public methods of {@link Object}, such as {@code toString}. A method that
+     * is marked as a command or a query does not count. A proxy answers the methods of {@code Object} by itself, even
+     * if the interface redeclares them.
      */
     private static boolean isOfObject(Method method) {
         return Arrays.stream(Object.class.getMethods()).anyMatch(own -> own.getName().equals(method.getName())

@@ -8,8 +8,9 @@ import java.util.function.Consumer;
 
 /**
  * Lets the code of a replicated object read the time and the active version, set timers and emit events. For the same
- * command, every copy gets the same answers, except from {@link #isReplay}. Each method throws
- * {@link IllegalStateException} unless a copy is running the object's code on the calling thread.
+ * command, every copy of the object gets the same answers. The only exception is {@link #isReplay}. Call these methods
+ * only from the object's code, on the thread on which a copy is running that code. Anywhere else they throw
+ * {@link IllegalStateException}.
  *
  * <pre>{@code
  * public void hold(String seat, String user) {
@@ -58,8 +59,8 @@ public final class CommandContext {
     }
 
     /**
-     * Returns the number of the active {@link Version}. Code that has a higher version number must behave like the
-     * active version until its own version is activated.
+     * Returns the number of the active {@link Version}. This process may already run the code of a higher version. That
+     * code must behave like the active version until the higher version is activated.
      */
     public static int activeVersion() {
         return scope().activeVersion();
@@ -68,8 +69,8 @@ public final class CommandContext {
     /**
      * Sets a timer that runs a command once at every copy, after a delay that is measured in the log's time. When the
      * timer is due, its command runs before the next command in the log. If no other command comes, the timer's command
-     * runs within about 100 ms, provided that a copy is running. Timers are part of the state. Only a command or a
-     * migration may set a timer.
+     * still runs within about 100 ms. That needs at least one running copy. Timers are part of the state. Only a
+     * command or a migration may set a timer.
      *
      * @param key the timer's name. An existing timer with the same key is replaced
      * @param delay at most 365,000 days. A delay below one millisecond counts as one millisecond
@@ -91,8 +92,8 @@ public final class CommandContext {
     }
 
     /**
-     * Emits an event, which the {@linkplain Replicated#listen listeners} in every process get after the current
-     * command. Listeners get a copy of the event. Only a command or a migration may emit an event.
+     * Emits an event. After the current command has run, the {@linkplain Replicated#listen listeners} in every process
+     * get a duplicate of the event. Only a command or a migration may emit an event.
      *
      * @param event an object whose class can be stored and has no type parameters, such as a record
      * @throws IllegalArgumentException if the event cannot be stored

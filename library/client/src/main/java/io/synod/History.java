@@ -3,9 +3,9 @@ package io.synod;
 import java.util.List;
 
 /**
- * The values that some streams had when they were read, oldest first.
+ * The result of reading some streams: the values that the streams had at that time, oldest first.
  *
- * @param streams the names and prefixes that were read
+ * @param streams the names of the streams that were read, including any prefixes such as {@code booking-*}
  * @param next the position up to which the log was searched. The entries include every retained value of the streams
  *     from the start of the read up to this position
  * @param isComplete false if retention has dropped the beginning of the log, so that earlier values of the streams may

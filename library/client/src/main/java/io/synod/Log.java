@@ -52,9 +52,9 @@ public final class Log<T> {
      * proposer if it has to. The values of one thread appear in the log in the order in which the thread appended them.
      * The call blocks while 16 MB of earlier values are still waiting for their outcome.
      *
-     * @return a future of the value's position. If no learner reports the value's index in time, the position has the
-     *     value's {@linkplain Position#instance instance} and the index 0. The future fails with a
-     *     {@link RefusedException} if the value is certainly not in the log, and with an
+     * @return a future of the value's position. The position's index comes from a learner. If no learner answers in
+     *     time, the position has the right {@linkplain Position#instance instance}, but its index is 0. The future
+     *     fails with a {@link RefusedException} if the value is certainly not in the log, and with an
      *     {@link UnknownOutcomeException} if the value may be in the log. Callbacks of the future run on a thread of
      *     this library, and should not block that thread
      */
@@ -98,9 +98,9 @@ public final class Log<T> {
      * Appends values with their streams and headers atomically, provided that the append's conditions hold.
      *
      * <p>The first call of this method in a process waits until learners have confirmed that the cluster supports
-     * streams. After two seconds without an atomic append, the next call waits until a learner has checked the
-     * positions that the append names. If the position of a condition is old, the library may have to submit the append
-     * again. The append can then come after values that the same thread appended later.
+     * streams. A call also waits if there was no atomic append in the last two seconds: a learner must then first check
+     * the positions that the append names. If a condition names an old position, the library may have to submit the
+     * append a second time. Values that the same thread appended later can then come first in the log.
      *
      * @return a future of the position of the first value; the other values follow in the same
      *     {@linkplain Position#instance instance}. For an append without values, the future has the position that a
@@ -145,8 +145,8 @@ public final class Log<T> {
 
     /**
      * Returns the id of the log that an append's positions belong to, or {@link LogId#UNKNOWN} if the append has no
-     * positions. After a recovery, the positions may belong to different logs. This method then has a learner check
-     * each position separately, and also returns {@code UNKNOWN}.
+     * positions. After a recovery, the positions may belong to different logs. In that case this method asks a learner
+     * to check each position separately, and returns {@code UNKNOWN}.
      */
     private LogId logOf(Append<? extends T> append) throws StreamCalls.ImpossibleException, InterruptedException {
         List<Position> positions = Stream.concat(append.conditions.stream().map(Append.Condition::since),
@@ -288,8 +288,8 @@ public final class Log<T> {
 
     /**
      * Returns a reader for the values that are appended from now on. The call waits until the acceptors have reported
-     * where the log ends. If too few acceptors answer within 15 seconds, the reader chooses its start later: at its
-     * first read, it begins at the end of one learner's log.
+     * where the log ends. If too few acceptors answer within 15 seconds, the call still returns a reader. That reader
+     * begins where a learner's log ends at the time of the first read.
      */
     public LogReader<T> readNew() {
         appender.submitAll();

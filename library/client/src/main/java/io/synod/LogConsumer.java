@@ -60,9 +60,10 @@ public final class LogConsumer<T> implements AutoCloseable {
 
     /**
      * Passes each value to the handler, until this consumer is closed or the thread is interrupted. The position is
-     * stored once a second and when the consumer is closed, so after a crash the handler gets the values of the last
+     * stored once a second, and when the consumer is closed. So after a crash, the handler gets the values of the last
      * second again. If the handler throws, this method throws that exception, and the next run begins with the value
-     * that failed. After a {@link SynodException} the position is not stored, so the next run begins as after a crash.
+     * that failed. A {@link SynodException} is different: the position is then not stored, so the next run may repeat
+     * values, as it does after a crash.
      *
      * @throws ConflictException if another reader or an operator has moved the consumer
      * @throws LogGoneException if retention has dropped the values at the consumer's position
@@ -76,8 +77,8 @@ public final class LogConsumer<T> implements AutoCloseable {
 
     /**
      * Passes each value to the function {@code step}, as {@link #forEach} does, and submits the append that the step
-     * returns. The same append also moves the consumer past the value, so the append takes effect exactly once. If a
-     * condition that the step added to the append fails, the step is called again with the same value.
+     * returns. The same append also moves the consumer past the value, so the append takes effect exactly once. The
+     * step may add conditions to its append. If such a condition fails, the step is called again with the same value.
      *
      * @param step returns the append for a value, or null if there is nothing to append
      */
@@ -167,8 +168,9 @@ public final class LogConsumer<T> implements AutoCloseable {
     }
 
     /**
-     * Submits an append together with a move of this consumer to the given position. Returns false if one of the
-     * append's own conditions fails. Retrying after an unknown outcome is safe, because the move can succeed only once.
+     * Submits an append together with a move of this consumer to the given position. Returns false if the move was
+     * possible but one of the append's conditions failed. Retrying after an unknown outcome is safe, because the move
+     * can succeed only once.
      */
     private boolean move(Append<? extends T> append, Position to) {
         boolean mayBeDone = false;

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * The place of a value in a log. A value has the same position on every node of the cluster. To resume reading later,
- * an application stores the position that follows the last value that it has handled.
+ * an application takes the position of the last value that it has handled, and stores that position's {@link #next}.
  *
  * @param log the id of the log, 16 hexadecimal digits
  * @param instance the number of the consensus instance, counted from 1. An instance is one slot of the log, and can
@@ -29,7 +29,10 @@ public record Position(String log, long instance, int index) {
         return new Position(log.toString(), instance, index);
     }
 
-    /** Returns the first position after the instance of the given read point. */
+    /**
+     * Returns the first position after a read point. A read point is the instance up to which a linearizable read must
+     * see the log.
+     */
     static Position after(ReadPoint point) {
         return of(point.logId(), point.instance() + 1, 0);
     }

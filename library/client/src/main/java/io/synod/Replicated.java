@@ -60,9 +60,9 @@ public final class Replicated<T> implements AutoCloseable {
     }
 
     /**
-     * Returns a proxy for linearizable queries. Such a query sees the effect of every command that had already
-     * returned, at any copy, when the query was called. Queries write nothing to the log, and all queries that wait at
-     * the same time share one request to the acceptors.
+     * Returns a proxy for linearizable queries. Such a query sees the effect of every command, from any process, that
+     * returned before the query was called. Queries write nothing to the log, and all queries that wait at the same
+     * time share one request to the acceptors.
      */
     public T read() {
         return read;
@@ -162,8 +162,8 @@ public final class Replicated<T> implements AutoCloseable {
 
     /**
      * Activates the version of this process's code, unless that version is already active. The activation takes about
-     * two seconds, during which copies with older code can prevent the activation. Afterwards, no process can go back
-     * to an older version.
+     * two seconds. During that time, a running copy with older code can prevent the activation. Afterwards, no process
+     * can go back to an older version.
      *
      * @throws NotActiveException if a running copy has older code, or the migration fails
      * @throws SynodException if the cluster does not answer, or this copy has stopped

@@ -121,8 +121,9 @@ public final class Synod implements AutoCloseable {
     /**
      * Starts a client node.
      *
-     * @param forApplication whether the application gets the outcomes of the submitted values directly. If so, each
-     *     outcome needs the value's index, and the node may have to ask a learner for that index
+     * @param forApplication whether the outcomes of the submitted values go directly to the application. Such an
+     *     outcome must include the value's index within its instance, so the node may have to ask a learner for that
+     *     index
      */
     private OwnNode start(boolean forApplication) {
         try {
@@ -145,9 +146,9 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
-     * Returns the current end of the log. The result is linearizable: every value that any process appended before this
-     * call comes before the returned position. The call writes no value to the log, and all callers that wait at the
-     * same time share one request to the acceptors.
+     * Returns the current end of the log. The result is linearizable: if any process appended a value before this call,
+     * that value lies before the returned position. The call writes no value to the log, and all callers that wait at
+     * the same time share one request to the acceptors.
      *
      * @return a future of the position, which fails with a {@link SynodException} if too few acceptors answer.
      *     Callbacks of the future run on a thread of this library, and should not block that thread
@@ -206,8 +207,8 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
-     * Describes the problems of copies of replicated objects that still answer calls, with one line for each problem.
-     * For example, learners may refuse a copy's snapshots.
+     * Returns warnings about this process's copies of replicated objects, with one line for each problem. These
+     * problems do not keep a copy from answering calls. For example, learners may refuse a copy's snapshots.
      */
     public synchronized List<String> copyWarnings() {
         return open.stream().flatMap(replicated -> replicated.warnings().stream()).toList();

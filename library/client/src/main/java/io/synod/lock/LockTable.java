@@ -5,9 +5,9 @@ import io.synod.Query;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated table of the holder and the waiting requests of each lock. No command uses a clock to decide who holds
- * a lock. Instead, a waiting process measures how long the holder has not renewed the lock, and then calls
- * {@link #expire} with the last renewal that it saw.
+ * The replicated table of locks. For each lock, it records the holder and the waiting requests. No command uses a clock
+ * to decide who holds a lock. Instead, a waiting process measures the time since the holder's last renewal. When the
+ * lease has run out, that process calls {@link #expire} with the count of renewals that it last saw.
  */
 interface LockTable {
 
@@ -45,8 +45,8 @@ interface LockTable {
     long leave(String key, long process, long number);
 
     /**
-     * Takes the lock from a holder whose lease has run out, and returns whether the lock was taken. The holder keeps
-     * the lock if its count of renewals is no longer {@code renewals}.
+     * Takes the lock from a holder whose lease has run out, and returns whether the lock was taken. If the holder has
+     * renewed the lock meanwhile, its count of renewals differs from {@code renewals}, and it keeps the lock.
      */
     @Command
     boolean expire(String key, long fence, long renewals);
@@ -56,8 +56,9 @@ interface LockTable {
     boolean isWaiting(String key, long process, long number);
 
     /**
-     * Returns a lower bound on the milliseconds since the holder got or last renewed the lock, as far as this copy
-     * knows. Returns 0 if the current holder has another fencing number or count of renewals.
+     * Returns how many milliseconds have passed since the holder got or last renewed the lock, as far as this copy
+     * knows. The result is a lower bound. It is 0 if {@code fence} or {@code renewals} does not match the current
+     * holder.
      */
     @Query
     long silentMillis(String key, long fence, long renewals);

@@ -92,8 +92,9 @@ final class LocksInMemory implements LockTable {
     }
 
     /**
-     * Measures with this process's own clock if this copy has seen the grant or renewal happen. Uses the log's time if
-     * this copy knows the grant or renewal only from a replay or a snapshot.
+     * Measures the time since the holder's grant or last renewal. If this copy saw that event happen, the measurement
+     * uses this process's own clock. If this copy knows the event only from a replay or a snapshot, the measurement
+     * uses the log's time.
      */
     @Override
     public long silentMillis(String key, long fence, long renewals) {

@@ -57,8 +57,8 @@ public final class EmbeddedSynod {
 
     /**
      * Returns a builder for a member of a cluster. The member receives datagrams at its own address in the list, and
-     * serves HTTP at that port plus 1,000. If the member's directory belonged to a single node before, the cluster
-     * continues that node's log, and the other members join as soon as they are all running.
+     * serves HTTP at that port plus 1,000. A single node can grow into a cluster: give its directory to a member, and
+     * the cluster continues that node's log. The other members then join as soon as they are all running.
      *
      * @param id the member's index in the list, from 0. Only member 0 can use the directory of a former single node
      * @param members the {@code host:port} of all members, separated by commas. Every member must get the same list

@@ -9,8 +9,8 @@ import org.springframework.util.PatternMatchUtils;
 
 /**
  * Selects the headers that are copied between a message and a value of the log. Headers that control a flow, such as
- * {@code replyChannel}, are never copied, because they mean nothing in another process. Copying them would also let
- * anyone who can append redirect a reader's replies and errors.
+ * {@code replyChannel}, are never copied, because they mean nothing in another process. Copying them would also be
+ * unsafe: anyone who can append to the log could then redirect a reader's replies and errors.
  */
 final class HeaderPatterns {
 

@@ -24,8 +24,8 @@ import org.springframework.messaging.Message;
  *
  * <p>The adapter never skips a value. If a handler, the codec, the metadata store or the cluster fails, the adapter
  * logs the failure and shows it in the application's health. It then tries the same value again, after a wait that
- * grows to ten seconds. If the adapter has an error channel, a message whose handler throws goes to that channel
- * instead, and the adapter continues with the next value.
+ * grows to ten seconds. An error channel changes this for failures of a handler: the failed message goes to the error
+ * channel, and the adapter continues with the next value.
  */
 public final class LogMessageProducer<T> extends MessageProducerSupport implements HealthPart {
 
@@ -39,9 +39,9 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     public static final String TIME = "synod_time";
 
     /**
-     * The header that lists the streams that a value belongs to. The header is absent if the value belongs to no
-     * stream. The header's name differs from {@link LogMessageHandler#STREAMS}, so that a flow does not append its
-     * results to the streams that it reads.
+     * The header with the names of a value's streams. The header is absent if the value belongs to no stream. The
+     * header's name differs from {@link LogMessageHandler#STREAMS}, so that a flow does not append its results to the
+     * streams that it reads.
      */
     public static final String RECEIVED_STREAMS = "synod_receivedStreams";
 
@@ -249,9 +249,9 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
         }
 
         /**
-         * Advances the position past the part of the log that had no values for this adapter. Otherwise, while the
-         * adapter's streams get no values, retention would drop the stored position, and the adapter's consumer would
-         * seem to lag.
+         * Advances the position past the part of the log that had no values for this adapter. Without this step, the
+         * stored position would stand still while the adapter's streams get no values. The adapter's consumer would
+         * then seem to lag, and retention would eventually drop the stored position.
          */
         private void keepUp(@Nullable Position searched) {
             if (searched != null && (isFiltered || bookmark instanceof Bookmark.InLog<?>)
@@ -270,8 +270,8 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
             try {
                 bookmark.move(stored, next);
             } catch (ConflictException e) {
-                // The consumer was moved by an operator, by another reader, or by an earlier call of this adapter whose
-                // outcome was unknown. The position in the log is the valid one, so load it again.
+                // An operator or another reader has moved the consumer. Or this adapter moved it earlier, and never
+                // learned that the move succeeded. The position in the log counts, so load that position again.
                 next = null;
                 isStored = true;
                 throw e;

@@ -16,14 +16,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.integration.support.locks.DistributedLock;
 
 /**
- * A reentrant lock that only one thread among all processes can hold at a time. When the holding thread locks it again,
- * the call checks that the thread still holds the lock. If the lock was lost and is free, the call acquires it again.
+ * A reentrant lock that only one thread among all processes can hold at a time. When the holding thread calls a lock
+ * method again, the call checks that the lock has not been lost meanwhile. If the lock was lost and is free, the call
+ * acquires the lock again.
  */
 public final class SynodLock implements DistributedLock {
 
     private static final Duration WITHOUT_END = Duration.ofNanos(Long.MAX_VALUE);
 
-    /** A lease counts as ending soon when its remaining time is at most its length divided by this number. */
+    /** A lease counts as ending soon during the last {@code 1 / SOON_PARTS} of its length. */
     private static final int SOON_PARTS = 10;
 
     private final Locks locks;
@@ -113,8 +114,9 @@ public final class SynodLock implements DistributedLock {
         try {
             Lease before = current;
             acquired = before != null && isStillHeld(before, wait, timeToLive);
-            // A lease that was not renewed in time may still hold the lock in the log. So ask for the lock again only
-            // if the lease is known to be over. Otherwise this thread would wait for its own lease.
+            // Even if a lease was not renewed in time, the log may still record it as the lock's holder. A new request
+            // would then wait behind this thread's own lease. So ask for the lock again only if the lease is known to
+            // be over.
             if (before == null || !acquired && before.isOver()) {
                 Duration left = wait.minusNanos(System.nanoTime() - begun);
                 Lease lease = locks.tryAcquire(key, left.isNegative() ? Duration.ZERO : left, timeToLive, renewed);
@@ -134,9 +136,9 @@ public final class SynodLock implements DistributedLock {
     }
 
     /**
-     * Releases all holds of this thread if its lease has run out. When Spring Integration's leader initiator fails to
-     * lock again, it does not call {@link #unlock}. Without this method, the old holds would remain, and the initiator
-     * could never release the lock after its next election.
+     * Releases all of this thread's reentrant holds on the lock if the lease has run out. Spring Integration's leader
+     * initiator needs this, because it does not call {@link #unlock} after a failed attempt to lock again. Its old
+     * holds would otherwise remain, and it could never release the lock after its next election.
      */
     private void giveUpIfLost() {
         if (!here.isHeldByCurrentThread()) {
@@ -163,9 +165,11 @@ public final class SynodLock implements DistributedLock {
     }
 
     /**
-     * Returns whether this process still holds the lock. If the lease has run out or ends soon, this method renews the
-     * lease, and waits for the answer for a time that {@code wait} limits. Spring Integration's leader initiator locks
-     * again at each heartbeat. So a leader that is cut off finds out before another process can get the lock.
+     * Returns whether this process still holds the lock. This method renews a lease that has run out. It also renews a
+     * lease that ends soon, if the lease would end within {@code wait}. That argument also limits how long the method
+     * waits for the cluster's answer. Spring Integration's leader initiator locks again at each heartbeat, and so runs
+     * this check. A leader that is cut off therefore notices the loss of the lock before another process can get the
+     * lock.
      */
     private static boolean isStillHeld(Lease before, Duration wait, Duration timeToLive) throws InterruptedException {
         Duration soon = timeToLive.dividedBy(SOON_PARTS);

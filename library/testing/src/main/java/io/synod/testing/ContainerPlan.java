@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
  * @param keys the keys that encrypt and authenticate datagrams. Client-services get only the client keys that are
  *     derived from these keys
  * @param tokenHash the SHA-256 hash, in hexadecimal, of the token that HTTP calls must send
- * @param environment additional variables for every container, besides the variables that make the container a member
- *     of the cluster
+ * @param environment additional variables for every container. They are added to the variables that describe the
+ *     cluster and the node
  */
 record ContainerPlan(int acceptors, int proposers, int learners, int clients, KeyRing keys, String tokenHash,
         Map<String, String> environment) {

@@ -38,8 +38,9 @@ import org.jspecify.annotations.Nullable;
 public final class CopySimulation<T> {
 
     /**
-     * The first few runs are replayed when this many milliseconds have passed since the simulation began. The delay is
-     * just over a second, so the replay exposes code that reads a clock, even in whole seconds.
+     * The first few runs are replayed later, to expose code that reads a clock. The replay begins at least this many
+     * milliseconds after the start of the simulation. That is just over a second, so even a clock that counts whole
+     * seconds has advanced.
      */
     private static final long LATER_MILLIS = 1_010;
     private static final int REPEATED_LATER = 3;

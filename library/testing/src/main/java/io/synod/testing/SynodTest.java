@@ -10,9 +10,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives each JUnit test a fresh {@link TestCluster}. A test gets the cluster by declaring a parameter of type
- * {@code TestCluster}, and gets the client from {@link TestCluster#synod} by declaring a parameter of type
- * {@link Synod}. The methods that run before and after each test can declare the same parameters.
+ * Gives each JUnit test a fresh {@link TestCluster}. A test parameter of type {@code TestCluster} receives the cluster.
+ * A parameter of type {@link Synod} receives the cluster's {@linkplain TestCluster#synod client}. The methods that run
+ * before and after each test can declare the same parameters.
  *
  * <pre>{@code
  * @SynodTest(members = 3)
