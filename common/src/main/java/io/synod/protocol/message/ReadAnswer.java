@@ -11,6 +11,6 @@ import io.synod.protocol.StorageId;
  * @param number the number of the question
  * @param logId the acceptor's log
  * @param storageId the acceptor's storage id
- * @param highest the highest instance that the acceptor has accepted or trimmed; 0 for none
+ * @param highest the highest instance that the acceptor has durably accepted, or has trimmed; 0 for none
  */
 public record ReadAnswer(long number, LogId logId, StorageId storageId, long highest) implements LearnerMessage {}
