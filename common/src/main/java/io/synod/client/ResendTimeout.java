@@ -43,7 +43,7 @@ final class ResendTimeout {
         long rto = roundTrip.isMeasured() ? roundTrip.rtoNanos() : 4 * nanosMin;
         long bounded = Math.clamp(rto, nanosMin, nanosMax);
         if (timeouts > 0 && timeouts <= PROBES) {
-            return Math.min(bounded << Math.min(timeouts, DOUBLINGS_MAX), Math.max(PROBE_NANOS, nanosMin));
+            return Math.min(bounded << Math.min(timeouts, DOUBLINGS_MAX), Math.clamp(PROBE_NANOS, nanosMin, nanosMax));
         }
         return Math.min(nanosMax, bounded << Math.clamp(timeouts - PROBES, 0, DOUBLINGS_MAX));
     }
