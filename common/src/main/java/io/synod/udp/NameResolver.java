@@ -3,6 +3,7 @@ package io.synod.udp;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.Security;
+import org.jspecify.annotations.Nullable;
 
 /** Resolves a host name. It is never called on the loop's thread, so it may take long. */
 @FunctionalInterface
@@ -12,17 +13,19 @@ public interface NameResolver {
 
     /**
      * Returns the system's resolver. By default Java caches a successful lookup for 30 s and a failed lookup for 10 s.
-     * This method lowers the cache time of failed lookups to 1 s. It also lowers the cache time of successful lookups
-     * to 5 s, unless that time is already configured.
+     * This method lowers these times to 5 s and 1 s for the whole JVM. A time that differs from Java's default is kept,
+     * because the application has configured it.
      */
     static NameResolver system() {
-        setIfUnset("networkaddress.cache.ttl", "5");
-        Security.setProperty("networkaddress.cache.negative.ttl", "1");
+        replaceDefault("networkaddress.cache.ttl", null, "5");
+        // The JDK's own file java.security sets this property to 10.
+        replaceDefault("networkaddress.cache.negative.ttl", "10", "1");
         return InetAddress::getByName;
     }
 
-    private static void setIfUnset(String property, String seconds) {
-        if (Security.getProperty(property) == null) {
+    private static void replaceDefault(String property, @Nullable String javaDefault, String seconds) {
+        String present = Security.getProperty(property);
+        if (present == null || present.equals(javaDefault)) {
             Security.setProperty(property, seconds);
         }
     }
