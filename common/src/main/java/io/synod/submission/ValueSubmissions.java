@@ -53,7 +53,34 @@ public final class ValueSubmissions implements OutputSink {
     }
 
     /** The values of one call, with their keys; {@code keys} is null if the values have none. */
-    private record Arrival(List<Bytes> values, @Nullable List<ValueKey> keys, Outcomes outcomes) {}
+    private static final class Arrival {
+        private final List<Bytes> values;
+        private final @Nullable List<ValueKey> keys;
+        private final Outcomes outcomes;
+        /**
+         * How many of the first values have an outcome, or wait for one in {@code pending} or {@code keyed}. Only the
+         * loop's thread uses this count.
+         */
+        private int handled;
+
+        Arrival(List<Bytes> values, @Nullable List<ValueKey> keys, Outcomes outcomes) {
+            this.values = values;
+            this.keys = keys;
+            this.outcomes = outcomes;
+        }
+
+        /** Counts the values as handled first, so that they get no second outcome if the caller's code throws. */
+        void tell(int first, int count, ValueOutcome outcome) {
+            handled = Math.max(handled, first + count);
+            outcomes.accept(first, count, outcome);
+        }
+
+        void tellUnhandled(ValueOutcome outcome) {
+            if (handled < values.size()) {
+                tell(handled, values.size() - handled, outcome);
+            }
+        }
+    }
 
     /**
      * The values of one call without keys, after the client has taken them. The caller has been given the outcomes of
@@ -196,22 +223,34 @@ public final class ValueSubmissions implements OutputSink {
 
     private void takeAll(long nowNanos) {
         List<Arrival> unkeyed = new ArrayList<>();
-        int taken;
-        do {
-            taken = 0;
-            for (Arrival next = arrivals.poll(); next != null; next = arrivals.poll()) {
-                taken++;
-                if (next.keys == null) {
-                    unkeyed.add(next);
-                } else {
-                    take(unkeyed, nowNanos);
-                    takeKeyed(next, next.keys, nowNanos);
+        Arrival next = null;
+        try {
+            int taken;
+            do {
+                taken = 0;
+                for (next = arrivals.poll(); next != null; next = arrivals.poll()) {
+                    taken++;
+                    if (next.keys == null) {
+                        unkeyed.add(next);
+                    } else {
+                        take(unkeyed, nowNanos);
+                        takeKeyed(next, next.keys, nowNanos);
+                    }
                 }
+                take(unkeyed, nowNanos);
+                // A submitting thread that finds other calls waiting does not wake the loop. So this method repeats
+                // until no call waits, or that thread's call would never be taken.
+            } while (waiting.addAndGet(-taken) > 0);
+        } catch (RuntimeException | Error e) {
+            // The exception ends the loop, and end() then answers the values that are queued or outstanding. The values
+            // in between have left the queue but are not outstanding yet, so no other code can answer them.
+            ValueOutcome failed = new ValueOutcome.NodeFailed(e.toString());
+            unkeyed.forEach(arrival -> arrival.tellUnhandled(failed));
+            if (next != null) {
+                next.tellUnhandled(failed);
             }
-            take(unkeyed, nowNanos);
-            // A submitting thread that finds other calls waiting does not wake the loop. So this method repeats until
-            // no call waits, or that thread's call would never be taken.
-        } while (waiting.addAndGet(-taken) > 0);
+            throw e;
+        }
     }
 
     /**
@@ -222,49 +261,38 @@ public final class ValueSubmissions implements OutputSink {
         if (unkeyed.isEmpty()) {
             return;
         }
-        Admission all = submit(unkeyed, nowNanos);
+        Admission all = client.submit(LANE, valuesOf(unkeyed), nowNanos);
         long serial = all.firstSerial();
         for (Arrival arrival : unkeyed) {
             int count = arrival.values.size();
             if (all.isTaken()) {
                 pending.addLast(new Pending(serial, count, arrival.outcomes));
+                arrival.handled = count;
                 serial += count;
             } else {
-                takeAlone(arrival.values, arrival.outcomes, nowNanos);
+                takeAlone(arrival, 0, count, nowNanos);
             }
         }
         unkeyed.clear();
     }
 
     /**
-     * Submits the values of one call. If a value is too large, each value is submitted by itself, so that only the
-     * oversized value is refused.
+     * Submits {@code count} values of one call, from the index {@code from} on. If a value is too large, each value is
+     * submitted by itself, so that only the oversized value is refused.
      */
-    private void takeAlone(List<Bytes> values, Outcomes outcomes, long nowNanos) {
-        Admission admission = client.submit(LANE, values, nowNanos);
+    private void takeAlone(Arrival arrival, int from, int count, long nowNanos) {
+        Admission admission = client.submit(LANE, arrival.values.subList(from, from + count), nowNanos);
         RefusalReason refusal = admission.refusal();
         if (refusal == null) {
-            pending.addLast(new Pending(admission.firstSerial(), values.size(), outcomes));
-        } else if (refusal == RefusalReason.TOO_LARGE && values.size() > 1) {
-            for (int i = 0; i < values.size(); i++) {
-                int at = i;
-                takeAlone(List.of(values.get(i)), (first, count, outcome) -> outcomes.accept(at, 1, outcome), nowNanos);
+            pending.addLast(new Pending(admission.firstSerial(), count,
+                    (first, told, outcome) -> arrival.tell(from + first, told, outcome)));
+            arrival.handled = from + count;
+        } else if (refusal == RefusalReason.TOO_LARGE && count > 1) {
+            for (int i = 0; i < count; i++) {
+                takeAlone(arrival, from + i, 1, nowNanos);
             }
         } else {
-            outcomes.accept(0, values.size(), new ValueOutcome.Refused(refusal));
-        }
-    }
-
-    /**
-     * Submits the values of several calls together. If the client throws, this method tells the callers that the node
-     * failed. No other code could tell them, because their calls have already left the queue.
-     */
-    private Admission submit(List<Arrival> taken, long nowNanos) {
-        try {
-            return client.submit(LANE, valuesOf(taken), nowNanos);
-        } catch (RuntimeException | Error e) {
-            taken.forEach(one -> one.outcomes.accept(0, one.values.size(), new ValueOutcome.NodeFailed(e.toString())));
-            throw e;
+            arrival.tell(from, count, new ValueOutcome.Refused(refusal));
         }
     }
 
@@ -282,17 +310,17 @@ public final class ValueSubmissions implements OutputSink {
     private void takeKeyed(Arrival arrival, List<ValueKey> keys, long nowNanos) {
         for (int i = 0; i < keys.size(); i++) {
             int at = i;
-            Consumer<ValueOutcome> outcome = known -> arrival.outcomes.accept(at, 1, known);
-            if (keyed.join(keys.get(i), outcome)) {
-                continue;
+            Consumer<ValueOutcome> outcome = known -> arrival.tell(at, 1, known);
+            if (!keyed.join(keys.get(i), outcome)) {
+                Admission admission = client.submit(LANE, keys.get(i), arrival.values.get(i), nowNanos);
+                RefusalReason refusal = admission.refusal();
+                if (refusal == null) {
+                    keyed.begin(admission.firstSerial(), keys.get(i), outcome);
+                } else {
+                    outcome.accept(new ValueOutcome.Refused(refusal));
+                }
             }
-            Admission admission = client.submit(LANE, keys.get(i), arrival.values.get(i), nowNanos);
-            RefusalReason refusal = admission.refusal();
-            if (refusal == null) {
-                keyed.begin(admission.firstSerial(), keys.get(i), outcome);
-            } else {
-                outcome.accept(new ValueOutcome.Refused(refusal));
-            }
+            arrival.handled = i + 1;
         }
     }
 

@@ -22,6 +22,7 @@ import io.synod.runtime.Transport;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -159,5 +160,67 @@ class ValueSubmissionsTests {
         assertThat(keyed.get(10, TimeUnit.SECONDS)).isEqualTo(failed);
         assertThat(submissions.submit(Bytes.ofUtf8("c"), null).get(10, TimeUnit.SECONDS))
                 .isEqualTo(new ValueOutcome.Refused(RefusalReason.NOT_RUNNING, why));
+    }
+
+    /** Keeps the loop busy while {@code calls} runs, so that it takes them together, and waits until it has failed. */
+    private void failOn(Runnable calls) throws Exception {
+        EventLoop loop = start();
+        Semaphore submitted = new Semaphore(0);
+        assertThat(loop.execute((_, _) -> submitted.acquireUninterruptibly())).isTrue();
+        calls.run();
+        submitted.release();
+        assertThat(loop.awaitEnd(TimeUnit.SECONDS.toNanos(10))).isTrue();
+        loop.awaitThreads();
+        assertThat(loop.failure()).isInstanceOf(NullPointerException.class);
+    }
+
+    /** Submits values, and notes the kind of each outcome after the value's name. The client throws on the value "!". */
+    private void submitNoting(List<String> told, boolean hasKeys, String... names) {
+        List<Bytes> values = new ArrayList<>(values(names));
+        if (List.of(names).contains("large")) {
+            values.set(List.of(names).indexOf("large"), Bytes.wrap(new byte[ProtocolLimits.VALUE_BYTES_USUAL + 1]));
+        }
+        submissions.submit(values, hasKeys ? values(names) : null, (first, count, outcome) -> {
+            for (int i = first; i < first + count; i++) {
+                told.add(names[i] + " " + outcome.getClass().getSimpleName());
+            }
+        });
+        if (List.of(names).contains("!")) {
+            values.set(List.of(names).indexOf("!"), null);
+        }
+    }
+
+    @Test
+    void eachValueGetsOneOutcomeIfTheClientThrowsOnAValueWithAKey() throws Exception {
+        List<String> told = new CopyOnWriteArrayList<>();
+        failOn(() -> {
+            submitNoting(told, false, "a");
+            submitNoting(told, true, "b", "large", "b", "!", "c");
+            submitNoting(told, false, "d");
+        });
+        assertThat(told).containsExactlyInAnyOrder("a NodeFailed", "b NodeFailed", "large Refused", "b NodeFailed",
+                "! NodeFailed", "c NodeFailed", "d Refused");
+    }
+
+    @Test
+    void eachValueGetsOneOutcomeIfTheClientThrowsOnAValueThatIsSubmittedAlone() throws Exception {
+        List<String> told = new CopyOnWriteArrayList<>();
+        failOn(() -> {
+            submitNoting(told, false, "a");
+            submitNoting(told, false, "large", "b", "!", "c");
+            submitNoting(told, false, "d");
+        });
+        assertThat(told).containsExactlyInAnyOrder("a NodeFailed", "large Refused", "b NodeFailed", "! NodeFailed",
+                "c NodeFailed", "d NodeFailed");
+    }
+
+    @Test
+    void aValueWithAKeyGetsOneOutcomeIfTheClientThrowsOnTheValuesBeforeIt() throws Exception {
+        List<String> told = new CopyOnWriteArrayList<>();
+        failOn(() -> {
+            submitNoting(told, false, "a", "!");
+            submitNoting(told, true, "b");
+        });
+        assertThat(told).containsExactlyInAnyOrder("a NodeFailed", "! NodeFailed", "b NodeFailed");
     }
 }
