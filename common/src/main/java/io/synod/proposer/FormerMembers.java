@@ -46,7 +46,14 @@ final class FormerMembers {
         }
     }
 
-    void onPage(int acceptor, PromisePage page, long nowNanos) {
+    /**
+     * Handles a page that the proposer has not checked. A trim point of this log holds at any ballot (rule S4), but the
+     * trim point of another log says nothing about these instances.
+     */
+    void onPage(PhaseOne leadership, int acceptor, PromisePage page, long nowNanos) {
+        if (!leadership.hasTrimPointOfLog(page)) {
+            return;
+        }
         boolean isMember = members.names(acceptor, page.storageId());
         if (page.trimPoint() > trimmed) {
             trimmed = page.trimPoint();

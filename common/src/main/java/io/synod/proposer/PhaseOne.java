@@ -175,10 +175,14 @@ final class PhaseOne {
      * trim point still matters, because nothing may be proposed in an instance that any acceptor has trimmed (rule S4).
      */
     void noteTrimPoint(PromisePage page) {
-        if (page.ballot().equals(ballot) && page.logId().equals(logId)
-                && page.trimPoint() < ProtocolLimits.INSTANCE_MAX) {
+        if (page.ballot().equals(ballot) && hasTrimPointOfLog(page)) {
             trimPoint = Math.max(trimPoint, rules.decidedThrough(0, page.trimPoint()));
         }
+    }
+
+    /** Returns whether a page belongs to this log, and names a trim point that a correct acceptor can have. */
+    boolean hasTrimPointOfLog(PromisePage page) {
+        return page.logId().equals(logId) && page.trimPoint() < ProtocolLimits.INSTANCE_MAX;
     }
 
     private boolean noteStorageIds(int acceptor, List<StorageId> named) {

@@ -223,8 +223,8 @@ public class Proposer implements Role {
             }
             case Submit submit -> onSubmit(from, submit, nowNanos, out);
             case PromisePage page -> {
-                if (leadership.former() != null && state == State.LEADER) {
-                    leadership.former().onPage(anyAcceptorId(from), page, nowNanos);
+                if (leadership.former() != null && state == State.LEADER && phaseOne != null) {
+                    leadership.former().onPage(phaseOne, anyAcceptorId(from), page, nowNanos);
                 }
                 onPromise(acceptorId(from), page, nowNanos, out);
             }
