@@ -271,16 +271,26 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
             String at = "/log/consumers/" + i + "/";
             String called = quoted(view.text(at + "name"));
             long behind = view.number(at + "valuesBehind", -1);
-            long percent = Math.round(100 * Double.parseDouble(view.text(at + "retentionUsed")));
-            if (!view.flag(at + "retained")) {
+            long percent = percent(at + "retentionUsed");
+            // A missing field must not be read as false.
+            if (view.text(at + "retained").equals("false")) {
                 return "The retention of " + name + " has passed " + called;
             }
             if (behind >= CONSUMER_VALUES_MAX || percent >= CONSUMER_PERCENT_MAX) {
-                return called + " has " + (behind < 0 ? "many" : String.valueOf(behind))
-                        + " values before it, which take " + percent + " % of the retention of " + name;
+                return called + " has " + (behind < 0 ? "many" : String.valueOf(behind)) + " values before it"
+                        + (percent < 0 ? "" : ", which take " + percent + " % of the retention of " + name);
             }
         }
         return "";
+    }
+
+    /** Returns the fraction at a JSON pointer in percent; -1 if the view has no number there. */
+    private long percent(String pointer) {
+        try {
+            return Math.round(100 * Double.parseDouble(view.text(pointer)));
+        } catch (NumberFormatException ignored) {
+            return -1;
+        }
     }
 
     /**

@@ -23,4 +23,21 @@ class ServiceReportTests {
         assertThat(report.staysOut()).isEqualTo(staysOut);
         assertThat(report.hasLostData()).isEqualTo(lostData);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            7      | true  | ""   | ""
+            7      | ""    | ""   | ""
+            7      | ""    | 0.1  | ""
+            100000 | true  | ""   | 'mail' has 100000 values before it
+            7      | false | ""   | The retention of learner-0 has passed 'mail'
+            7      | true  | 0.5  | 'mail' has 7 values before it, which take 50 % of the retention of learner-0
+            """)
+    void aConsumerIsJudgedByTheFieldsThatTheServiceSends(String behind, String retained, String used, String expected) {
+        Map<String, String> view = Map.of("/log/consumers/0/name", "mail", "/log/consumers/0/valuesBehind", behind,
+                "/log/consumers/0/retained", retained, "/log/consumers/0/retentionUsed", used);
+        ServiceReport report = new ServiceReport("learner-0", NodeType.LEARNER, 0, ServiceReport.Presence.UNSEEN,
+                null, true, pointer -> view.getOrDefault(pointer, ""));
+        assertThat(report.lateConsumer()).isEqualTo(expected);
+    }
 }
