@@ -48,6 +48,15 @@ public final class Lease implements AutoCloseable {
         extend(sentNanos, leaseMillis);
     }
 
+    /** Returns the length of a lease in whole milliseconds, and refuses a length that has none. */
+    static long millisOf(Duration length) {
+        long millis = length.toMillis();
+        if (millis < 1) {
+            throw new IllegalArgumentException("a lease must last at least a millisecond, not " + length);
+        }
+        return millis;
+    }
+
     /**
      * Makes the lease last for {@code millis}, less the margin, from the time at which the request or renewal was sent.
      * Counting from that time is safe, because other processes can only have seen the request or renewal later.
@@ -138,10 +147,11 @@ public final class Lease implements AutoCloseable {
      * Renews the lease so that it lasts for {@code time} from now, and waits for the cluster's answer.
      *
      * @return whether the lock was still held
+     * @throws IllegalArgumentException if {@code time} is less than a millisecond; the lease is then unchanged
      * @throws SynodException if the cluster did not answer
      */
     public boolean renew(Duration time) {
-        long millis = time.toMillis();
+        long millis = millisOf(time);
         if (over) {
             return false;
         }
@@ -161,13 +171,15 @@ public final class Lease implements AutoCloseable {
      * cluster's answer. If the answer comes later, the renewal takes effect when the answer arrives.
      *
      * @return whether this process certainly holds the lock when the call returns
+     * @throws IllegalArgumentException if {@code time} is less than a millisecond; the lease is then unchanged
      */
     public boolean renew(Duration time, Duration wait) throws InterruptedException {
+        long millis = millisOf(time);
         if (over) {
             return false;
         }
         // Sending blocks while too many commands are pending, so another thread sends the renewal.
-        CompletableFuture<Void> answered = CompletableFuture.completedFuture(time.toMillis())
+        CompletableFuture<Void> answered = CompletableFuture.completedFuture(millis)
                 .thenComposeAsync(this::send, Thread::startVirtualThread);
         try {
             answered.get(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS);

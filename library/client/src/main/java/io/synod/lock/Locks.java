@@ -103,15 +103,13 @@ public final class Locks implements AutoCloseable {
      * @param lease how long this process keeps the lock without a renewal
      * @param renewed whether the lease is renewed automatically. If false, call {@link Lease#renew} to keep the lock
      * @return the lease, or null if the lock did not become free in time
+     * @throws IllegalArgumentException if {@code lease} is less than a millisecond
      * @throws SynodException if the cluster did not answer, or if three attempts to confirm the lease each took longer
      *     than the lease lasts
      */
     public @Nullable Lease tryAcquire(String key, Duration wait, Duration lease, boolean renewed)
             throws InterruptedException {
-        long leaseMillis = lease.toMillis();
-        if (leaseMillis < 1) {
-            throw new IllegalArgumentException("a lease must last at least a millisecond, not " + lease);
-        }
+        long leaseMillis = Lease.millisOf(lease);
         long deadlineNanos = System.nanoTime() + Math.clamp(TimeUnit.NANOSECONDS.convert(wait), 0, Long.MAX_VALUE / 2);
         while (true) {
             long number = numbers.incrementAndGet();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.synod.Synod;
 import io.synod.embedded.EmbeddedSynod;
+import io.synod.lock.Lease;
 import io.synod.lock.Locks;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The registry does what applications know from Spring Integration's registry on a database. Two registries stand for two processes. */
 @Timeout(60)
@@ -154,5 +157,25 @@ class LockRegistryTests {
 
         assertThat(there.obtain("a").tryLock(2 * SHORT.toMillis(), TimeUnit.MILLISECONDS)).isFalse();
         lock.unlock();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, -1_000_000_000, 999_999})
+    void aRenewalForLessThanAMillisecondIsRefusedAndTheLockStaysHeld(long nanos) throws InterruptedException {
+        Duration time = Duration.ofNanos(nanos);
+        String message = "a lease must last at least a millisecond, not " + time;
+        try (Locks locks = new Locks(synod, name); Lease lease = locks.acquire("a")) {
+            assertThatThrownBy(() -> lease.renew(time)).isInstanceOf(IllegalArgumentException.class)
+                    .hasMessage(message);
+            assertThatThrownBy(() -> lease.renew(time, LONG)).isInstanceOf(IllegalArgumentException.class)
+                    .hasMessage(message);
+            assertThat(lease.isHeld()).isTrue();
+            assertThat(there.obtain("a").tryLock()).isFalse();
+        }
+
+        here.obtain("b").lock();
+        assertThatThrownBy(() -> here.renewLock("b", time)).isInstanceOf(IllegalArgumentException.class)
+                .hasMessage(message);
+        here.obtain("b").unlock();
     }
 }
