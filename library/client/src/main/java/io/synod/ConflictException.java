@@ -1,5 +1,10 @@
 package io.synod;
 
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +34,7 @@ public final class ConflictException extends SynodException {
      */
     public record Conflict(Kind kind, String name, @Nullable Position expected, @Nullable Position actual) {}
 
-    private final transient List<Conflict> conflicts;
+    private transient List<Conflict> conflicts;
 
     /** Creates an exception from all the conditions that failed. */
     public ConflictException(List<Conflict> conflicts) {
@@ -45,9 +50,55 @@ public final class ConflictException extends SynodException {
 
     /**
      * Returns all conditions that failed: first the conditions on streams, then the conditions on consumers. Each group
-     * is in the order of the append.
+     * is in the order of the append. The list is empty if an earlier version of the library serialized this exception.
      */
     public List<Conflict> conflicts() {
         return conflicts;
+    }
+
+    /**
+     * Writes the conflicts as plain data after the fields. A library that does not know this data skips it, whereas it
+     * would refuse objects of classes that are not serializable in its version.
+     */
+    private void writeObject(ObjectOutputStream out) throws IOException {
+        out.defaultWriteObject();
+        out.writeInt(conflicts.size());
+        for (Conflict conflict : conflicts) {
+            out.writeUTF(conflict.kind.name());
+            out.writeUTF(conflict.name);
+            writePosition(conflict.expected, out);
+            writePosition(conflict.actual, out);
+        }
+    }
+
+    private static void writePosition(@Nullable Position position, ObjectOutputStream out) throws IOException {
+        out.writeBoolean(position != null);
+        if (position != null) {
+            out.writeUTF(position.log());
+            out.writeLong(position.instance());
+            out.writeInt(position.index());
+        }
+    }
+
+    private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
+        in.defaultReadObject();
+        List<Conflict> read = new ArrayList<>();
+        for (int left = readCount(in); left > 0; left--) {
+            read.add(new Conflict(Kind.valueOf(in.readUTF()), in.readUTF(), readPosition(in), readPosition(in)));
+        }
+        conflicts = List.copyOf(read);
+    }
+
+    private static int readCount(ObjectInputStream in) throws IOException {
+        try {
+            return in.readInt();
+        } catch (EOFException ignored) {
+            // An earlier version of the library wrote nothing after the fields.
+            return 0;
+        }
+    }
+
+    private static @Nullable Position readPosition(ObjectInputStream in) throws IOException {
+        return in.readBoolean() ? new Position(in.readUTF(), in.readLong(), in.readInt()) : null;
     }
 }

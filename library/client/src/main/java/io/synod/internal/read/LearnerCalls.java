@@ -33,15 +33,15 @@ public interface LearnerCalls {
 
         private static final long serialVersionUID = 1L;
 
-        private final transient Disconnection end;
+        private final int code;
 
         public NotOpenedException(Disconnection end) {
             super(end.reason());
-            this.end = end;
+            this.code = end.code();
         }
 
         Disconnection end() {
-            return end;
+            return new Disconnection(code, String.valueOf(getMessage()));
         }
     }
 
