@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -109,11 +110,11 @@ class ReaderThreadTests {
         return head.toString();
     }
 
-    /** Spares the test the forty seconds for which the library's connection bears silence. */
+    /** Spares the test most of the eight seconds for which the library's connection bears silence. */
     private static void pretendLongSilence(ReaderThread reader) throws ReflectiveOperationException {
         Object feed = field(reader, "feed").get(reader);
         Object connection = field(feed, "connection").get(feed);
-        field(connection, "heardNanos").setLong(connection, System.nanoTime() - TimeUnit.MINUTES.toNanos(1));
+        ((AtomicInteger) field(connection, "unansweredPings").get(connection)).set(1_000);
     }
 
     private static Field field(Object of, String name) throws NoSuchFieldException {

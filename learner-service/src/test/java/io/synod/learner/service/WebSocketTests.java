@@ -12,13 +12,18 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -171,6 +176,26 @@ class WebSocketTests {
         }
         paused.abort();
         reading.abort();
+        awaitNoSubscribers();
+    }
+
+    /** The library gives up a learner that does not answer, so the answer must not wait in a batch of frames. */
+    @Test
+    void anIdleLearnerAnswersThePingsOfABinaryReader() throws Exception {
+        Semaphore pongs = new Semaphore(0);
+        WebSocket socket = open(BINARY, "?from=latest", new WebSocket.Listener() {
+            @Override
+            public CompletionStage<?> onPong(WebSocket webSocket, ByteBuffer message) {
+                pongs.release();
+                webSocket.request(1);
+                return CompletableFuture.completedFuture(null);
+            }
+        });
+        for (int i = 0; i < 3; i++) {
+            socket.sendPing(ByteBuffer.allocate(0)).join();
+            assertThat(pongs.tryAcquire(5, TimeUnit.SECONDS)).isTrue();
+        }
+        socket.abort();
         awaitNoSubscribers();
     }
 

@@ -17,11 +17,17 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One WebSocket to a learner. It asks for a new frame whenever the reader takes one, so a slow reader holds up only the learner's thread for this
  * connection, and no frames pile up here. One thread takes the frames.
+ *
+ * <p>A host that vanishes closes no connection, and a learner's own pings are too rare to show that soon. So a reader
+ * that waits for a frame pings a quiet learner, and gives the learner up after about eight seconds without any sign of
+ * life. Every WebSocket server answers pings (RFC 6455, 5.5.2), so this works with learners of all versions.
  */
 final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscription {
 
@@ -34,9 +40,15 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
     private static final int SPARE_BYTES_MAX = 1 << 20;
     private static final ByteBuffer NONE = ByteBuffer.allocate(0);
     private static final Duration OPEN_MAX = Duration.ofSeconds(5);
-    /** A learner pings every 15 seconds. */
-    private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(40);
+    /** The learner is pinged when this time has passed since both its last sign of life and the last ping. */
+    private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /**
+     * Silence is counted in pings and not in time. Nothing is heard while the application is slow to take frames or
+     * this process is paused, and that time must not count against the learner.
+     */
+    private static final int UNANSWERED_PINGS_MAX = 3;
 
+    private final LongSupplier nanoClock;
     private final LinkedBlockingQueue<Object> frames = new LinkedBlockingQueue<>();
     /** Keeps the buffers of read frames for later frames, because allocating a buffer costs more than reading its bytes. */
     private final ArrayBlockingQueue<ByteBuffer> spare = new ArrayBlockingQueue<>(FRAMES_AHEAD);
@@ -45,10 +57,20 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
     private ByteBuffer parts = NONE;
     /** The reader took this frame last, and may still use it. */
     private ByteBuffer taken = NONE;
-    private volatile long heardNanos = System.nanoTime();
-    private @Nullable WebSocket socket;
+    private volatile long heardNanos;
+    private long pingedNanos;
+    private final AtomicInteger unansweredPings = new AtomicInteger();
+    private volatile @Nullable WebSocket socket;
 
-    LearnerConnection() {}
+    LearnerConnection() {
+        this(System::nanoTime);
+    }
+
+    LearnerConnection(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+        this.pingedNanos = nanoClock.getAsLong();
+        this.heardNanos = pingedNanos;
+    }
 
     /**
      * Connects to a learner.
@@ -96,7 +118,7 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
         taken = NONE;
         Object next = frames.poll();
         if (next == null) {
-            next = frames.poll(nanos, TimeUnit.NANOSECONDS);
+            next = await(nanos);
         }
         if (next instanceof ByteBuffer frame) {
             taken = frame;
@@ -104,10 +126,47 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
             if (connected != null) {
                 connected.request(1);
             }
-        } else if (next == null && System.nanoTime() - heardNanos > SILENCE_NANOS_MAX) {
-            return new Disconnection(Disconnection.BROKEN, "the learner has fallen silent");
         }
         return next;
+    }
+
+    /** Waits as {@link #take} does, and pings the learner meanwhile. No frame is waiting, so an answer can be heard. */
+    private @Nullable Object await(long nanos) throws InterruptedException {
+        long begun = nanoClock.getAsLong();
+        long left = nanos;
+        do {
+            Object next = frames.poll(Math.min(left, nanosUntilPing()), TimeUnit.NANOSECONDS);
+            if (next != null) {
+                return next;
+            }
+            if (nanosUntilPing() <= 0) {
+                if (unansweredPings.getAndIncrement() >= UNANSWERED_PINGS_MAX) {
+                    return new Disconnection(Disconnection.BROKEN, "the learner has fallen silent");
+                }
+                ping();
+            }
+            left = Math.max(0, nanos) - (nanoClock.getAsLong() - begun);
+        } while (left > 0);
+        return null;
+    }
+
+    private long nanosUntilPing() {
+        long now = nanoClock.getAsLong();
+        return PING_NANOS - Math.min(now - heardNanos, now - pingedNanos);
+    }
+
+    private void ping() {
+        pingedNanos = nanoClock.getAsLong();
+        WebSocket connected = socket;
+        if (connected != null) {
+            // A ping that cannot be sent stays unanswered, so its failure needs no other handling.
+            var unused = connected.sendPing(ByteBuffer.allocate(0));
+        }
+    }
+
+    private void heard() {
+        heardNanos = nanoClock.getAsLong();
+        unansweredPings.set(0);
     }
 
     private void giveBack(ByteBuffer buffer) {
@@ -118,12 +177,14 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
 
     @Override
     public void onOpen(WebSocket webSocket) {
+        socket = webSocket;
+        heard();
         webSocket.request(FRAMES_AHEAD);
     }
 
     @Override
     public @Nullable CompletionStage<?> onBinary(WebSocket webSocket, ByteBuffer data, boolean last) {
-        heardNanos = System.nanoTime();
+        heard();
         if (parts.capacity() == 0) {
             ByteBuffer read = spare.poll();
             parts = read == null ? NONE : read.clear();
@@ -145,7 +206,14 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
 
     @Override
     public @Nullable CompletionStage<?> onPing(WebSocket webSocket, ByteBuffer message) {
-        heardNanos = System.nanoTime();
+        heard();
+        webSocket.request(1);
+        return null;
+    }
+
+    @Override
+    public @Nullable CompletionStage<?> onPong(WebSocket webSocket, ByteBuffer message) {
+        heard();
         webSocket.request(1);
         return null;
     }
