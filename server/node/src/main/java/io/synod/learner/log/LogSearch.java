@@ -2,6 +2,7 @@ package io.synod.learner.log;
 
 import io.synod.learner.Delivered;
 import io.synod.learner.Run;
+import io.synod.learner.storage.RecordDamagedException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.LabeledValue;

@@ -5,6 +5,7 @@ import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.LogSearch;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.storage.RecordDamagedException;
+import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.LabeledValue;

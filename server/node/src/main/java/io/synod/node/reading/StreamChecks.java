@@ -19,6 +19,7 @@ import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.Place;
 import io.synod.protocol.stream.StreamFilter;
+import io.synod.submission.StreamCalls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
