@@ -284,8 +284,10 @@ public final class ValueSubmissions implements OutputSink {
         Admission admission = client.submit(LANE, arrival.values.subList(from, from + count), nowNanos);
         RefusalReason refusal = admission.refusal();
         if (refusal == null) {
+            // The lambda must not hold the arrival, which would keep the values in memory until their outcome.
+            Outcomes outcomes = arrival.outcomes;
             pending.addLast(new Pending(admission.firstSerial(), count,
-                    (first, told, outcome) -> arrival.tell(from + first, told, outcome)));
+                    (first, told, outcome) -> outcomes.accept(from + first, told, outcome)));
             arrival.handled = from + count;
         } else if (refusal == RefusalReason.TOO_LARGE && count > 1) {
             for (int i = 0; i < count; i++) {
