@@ -17,7 +17,10 @@ public interface NameResolver {
      * because the application has configured it.
      */
     static NameResolver system() {
-        replaceDefault("networkaddress.cache.ttl", null, "5");
+        // Java ignores this system property as soon as the security property is set.
+        if (System.getProperty("sun.net.inetaddr.ttl") == null) {
+            replaceDefault("networkaddress.cache.ttl", null, "5");
+        }
         // The JDK's own file java.security sets this property to 10.
         replaceDefault("networkaddress.cache.negative.ttl", "10", "1");
         return InetAddress::getByName;
