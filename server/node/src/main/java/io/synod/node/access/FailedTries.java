@@ -30,7 +30,7 @@ public final class FailedTries {
         }
     };
 
-    /** Returns whether what a source presents is looked at. */
+    /** Returns whether a source may present another wrong token before it is told to wait. */
     public synchronized boolean mayTry(String address, long nowNanos) {
         Long until = sources.get(source(address));
         return until == null || until - nowNanos <= (BURST - 1) * RECOVER_NANOS;
