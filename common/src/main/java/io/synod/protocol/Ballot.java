@@ -2,7 +2,8 @@ package io.synod.protocol;
 
 /**
  * A ballot number, ordered by round, then proposer id, then the proposer's incarnation. Because the incarnation is part
- * of the ballot, a restarted proposer cannot reuse a ballot from before its restart for another value (rule S1).
+ * of the ballot, a restarted proposer cannot propose another value at a ballot that it used before the restart (rule
+ * S1).
  *
  * @param round the round, from 1; 0 only in {@link #NONE}
  * @param proposerId the id of the proposer that chose the ballot

@@ -67,7 +67,7 @@ public final class Bytes {
         return array[offset + index];
     }
 
-    /** Returns a part of these bytes that shares their array. */
+    /** Returns a part of these bytes. The part shares their array. */
     public Bytes slice(int from, int sliceLength) {
         Objects.checkFromIndexSize(from, sliceLength, length);
         return sliceLength == 0 ? EMPTY : new Bytes(array, offset + from, sliceLength);

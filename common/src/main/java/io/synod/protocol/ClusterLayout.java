@@ -29,8 +29,8 @@ public record ClusterLayout(Ids acceptorIds, Ids proposerIds, Ids learnerIds, bo
     }
 
     /**
-     * Returns this layout with the proposers and learners of another layout added. If either layout has replicas,
-     * returns this layout unchanged.
+     * Returns a copy of this layout that also has the proposers and learners of {@code other}. If either layout has
+     * replicas, returns this layout unchanged.
      */
     public ClusterLayout withProposersAndLearnersOf(ClusterLayout other) {
         return replicas || other.replicas ? this

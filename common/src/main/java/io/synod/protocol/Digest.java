@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The first 128 bits of the SHA-256 of some bytes. A digest replaces the bytes where they only need to be compared.
+ * The first 128 bits of the SHA-256 of some bytes. Where bytes only need to be compared, their digest is used instead.
  *
  * @param high the first 64 bits
  * @param low the next 64 bits

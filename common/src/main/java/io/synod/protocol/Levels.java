@@ -29,7 +29,7 @@ public record Levels(int lowest, int highest) {
         }
     }
 
-    /** Returns the levels in words for use in messages, such as {@code 2 and 3}. */
+    /** Returns the levels as text for people to read, such as {@code 2 and 3}. */
     public String inWords() {
         return lowest == highest ? "only " + highest : lowest + " and " + highest;
     }

@@ -18,7 +18,7 @@ public final class ProtocolLimits {
     /** The default limit on the size of a value, in bytes. */
     public static final int VALUE_BYTES_USUAL = 1 << 20;
 
-    /** The highest limit on the size of a value that can be configured, in bytes. */
+    /** The limit on the size of a value can be configured up to this many bytes. */
     public static final int VALUE_BYTES_MAX = 16 << 20;
 
     /**
@@ -36,7 +36,7 @@ public final class ProtocolLimits {
 
     /**
      * How many entries one instance may hold. There is a limit because a session's id includes the ordinal of the entry
-     * that opened the session, which is that entry's index in its instance.
+     * that opened the session. The ordinal is the entry's index within the instance.
      */
     public static final int ENTRIES_MAX = 65_536;
 
@@ -52,10 +52,10 @@ public final class ProtocolLimits {
     /** The most rolling hashes that one report of a learner may carry. */
     public static final int HASHES_MAX = 64;
 
-    /** The highest instance that is accepted in input, so that adding a window to an instance cannot overflow. */
+    /** The highest instance that input may name. With this limit, adding a window to an instance cannot overflow. */
     public static final long INSTANCE_MAX = Long.MAX_VALUE >> 1;
 
-    /** The highest ballot round that is accepted in input, so that a proposer can always choose a higher round. */
+    /** The highest ballot round that input may name. With this limit, a proposer can always choose a higher round. */
     public static final long ROUND_MAX = Long.MAX_VALUE >> 1;
 
     private ProtocolLimits() {}

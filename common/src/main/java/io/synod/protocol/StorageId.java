@@ -1,12 +1,13 @@
 package io.synod.protocol;
 
 /**
- * Identifies a store from its creation until it loses its contents. The id is drawn when the store is created. An
- * in-memory store is created anew each time its process starts. A store that has lost its contents gets another id, and
- * that is how its peers notice the loss (rule S10).
+ * Identifies the store of an acceptor or a learner. The id is drawn when the store is created, and is valid until the
+ * store loses its contents. An in-memory store is created anew each time its process starts. A store that has lost its
+ * contents gets another id, and that is how other nodes notice the loss (rule S10).
  *
- * @param generation counts the stores that an acceptor has had, from 1. A running learner raises its generation when it
- *     finds that its store has lost part of the log. The generation is 0 only in {@link #UNKNOWN}
+ * @param generation 1 for a new store; 0 only in {@link #UNKNOWN}. It is higher in two cases. A running learner raises
+ *     the generation when it finds that its store has lost part of the log. Earlier builds raised the generation each
+ *     time an acceptor rejoined with a new store
  * @param random a random number, so that two stores of the same generation have different ids
  */
 public record StorageId(long generation, long random) {

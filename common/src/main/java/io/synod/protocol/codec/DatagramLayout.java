@@ -66,7 +66,7 @@ final class DatagramLayout {
         return datagramBytesMax - HEADER_BYTES - CHECK_BYTES_MAX;
     }
 
-    /** How many bytes of a message a fragment carries in a datagram of this size. */
+    /** How many bytes of a message fit into one fragment, given the size of a datagram. */
     static int chunkOf(int datagramBytesMax) {
         return roomOf(datagramBytesMax) - FRAME_BYTES - FRAGMENT_HEADER_BYTES;
     }

@@ -81,8 +81,8 @@ public final class DatagramReader {
      * Validates the header of a datagram, and also the checksum if the datagram is in plain text. A sealed datagram
      * must be {@link #open opened} before anything but its header is read, and until then the header cannot be trusted.
      *
-     * @param datagram the bytes from position to limit, which must not change while the datagram is read. Position and
-     *     limit are left as they are, and the byte order is set to big-endian
+     * @param datagram the bytes from position to limit. These bytes must not change while the datagram is read.
+     *     Position and limit are left as they are, and the byte order is set to big-endian
      * @return null if the datagram is acceptable, otherwise the reason for rejecting it
      */
     public @Nullable RejectReason readHeader(ByteBuffer datagram) {
@@ -307,7 +307,7 @@ public final class DatagramReader {
     }
 
     /**
-     * The frames of the datagram that belong to the link from its sender. The object is reused for the next datagram.
+     * The datagram's link frames, which belong to the link from the sender. The object is reused for the next datagram.
      */
     public LinkFrames linkFrames() {
         return linkFrames;

@@ -44,8 +44,8 @@ public final class LinkFrames {
     LinkFrames() {}
 
     /**
-     * Returns how many bytes of a message a fragment carries, so that the fragment and the timestamps together fill a
-     * datagram.
+     * Returns how many bytes of a message go into one fragment. The number is chosen so that the fragment and the
+     * timestamps together fill a datagram.
      */
     public static int chunkBytes(int datagramBytesMax) {
         return DatagramLayout.roomOf(datagramBytesMax) - DatagramLayout.FRAME_BYTES - FRAGMENT_BYTES
@@ -57,7 +57,7 @@ public final class LinkFrames {
         return fragments;
     }
 
-    /** Copies the bytes of one of the {@link #fragments} to their place in its message. */
+    /** Copies the bytes of one of the {@link #fragments} to their place in {@code message}. */
     public void copy(int fragment, byte[] message) {
         LinkFragment header = fragments.get(fragment);
         buffer.get(positions[fragment], message, header.offset(), header.length());

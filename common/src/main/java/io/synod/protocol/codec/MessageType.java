@@ -111,10 +111,10 @@ public enum MessageType {
     }
 
     /**
-     * Returns whether a code belongs to a message that only earlier builds of protocol level 2 send. Receivers skip
-     * such a message instead of rejecting its datagram, because the datagram's other messages are valid. Level 3 reuses
-     * the last of these codes for {@link ClockReading}. Older level-3 builds do not know that message, and the reused
-     * code makes them skip it.
+     * Returns whether a code is retired. Only earlier builds of protocol level 2 send messages with retired codes.
+     * Receivers skip such a message instead of rejecting its datagram, because the datagram's other messages are valid.
+     * Level 3 reuses the highest retired code for {@link ClockReading}. Older level-3 builds do not know that message,
+     * and the reused code makes them skip it.
      */
     static boolean isRetired(int code, int level) {
         return code >= RETIRED_FIRST && code <= RETIRED_LAST && (level < Levels.LINKS || code != CLOCK_READING.code);

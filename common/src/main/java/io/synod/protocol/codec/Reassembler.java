@@ -12,23 +12,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reassembles messages from fragments. A fragment is matched to its message by the message's hash and length and by the
- * chunk length. So the fragments of a retransmission fill the gaps of an earlier transmission, even if another node
- * sends them. But a client's fragments are never combined with those of another sender. A client is free to choose its
- * bytes, so it could find two messages with the same 64-bit hash. Not thread-safe.
+ * chunk length. So the fragments of a retransmission fill the gaps of an earlier transmission, even if the
+ * retransmission comes from another node. But a client's fragments are never combined with those of another sender. A
+ * client is free to choose its bytes, so it could find two messages with the same 64-bit hash. Not thread-safe.
  *
  * <p>The room for incomplete messages is bounded, both in their number and in bytes. An incomplete message counts
  * against the sender of its first fragment. All clients together may use half of the room, and each client a quarter.
  * When a new message does not fit, the reassembler drops an idle message, which is a message that has received no
- * fragment for a while. It prefers an idle message of the same sender. If no message can be dropped, the new message is
- * refused. So no sender can block other senders by filling the room. A sender that exceeds its share still gets some of
- * its messages completed.
+ * fragment for a while. The reassembler prefers to drop an idle message that has the same sender as the new message. If
+ * no message can be dropped, the new message is refused. So no sender can block other senders by filling the room. A
+ * sender that exceeds its share still gets some of its messages completed.
  */
 public final class Reassembler {
 
     /** The result of adding a fragment. */
     public enum Outcome {
         INCOMPLETE,
-        /** There is no room for the message, because other incomplete messages fill it. */
+        /** Other incomplete messages leave no room for this message. */
         NO_ROOM,
         /** The message is complete, and {@link #joined} returns it. */
         JOINED,
@@ -42,8 +42,9 @@ public final class Reassembler {
     /**
      * Identifies an incomplete message.
      *
-     * @param client the client that sends the message, so that its fragments are never combined with another sender's.
-     *     It is null if the sender is not a client, and then fragments from different nodes may be combined
+     * @param client the client that sends the message. This field keeps a client's fragments apart from those of other
+     *     senders. The field is null if the sender is not a client, and then fragments from different nodes may be
+     *     combined
      */
     private record Key(@Nullable NodeId client, long hash, int length, int chunkBytes) {}
 
@@ -202,8 +203,8 @@ public final class Reassembler {
     }
 
     /**
-     * Returns whether a new message and the incomplete messages that match {@code ofThem} together fit into
-     * {@code 1 / share} of the room. If no message matches, the new message always fits.
+     * Returns whether {@code 1 / share} of the room is enough for a new message plus the incomplete messages that match
+     * {@code ofThem}. If no message matches, the new message always fits.
      */
     private boolean fits(Predicate<Partial> ofThem, int length, int share) {
         int messages = 0;

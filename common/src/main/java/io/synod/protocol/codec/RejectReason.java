@@ -55,11 +55,14 @@ public enum RejectReason {
     MESSAGE_LENGTH,
     /** A field of a message is outside its allowed range. */
     MESSAGE_FIELD,
-    /** The sender's incarnation has not yet answered a challenge of this node. */
+    /** The sender's incarnation has not yet answered a challenge from this node. */
     NOT_ADMITTED,
     /** The sender knows a newer membership than this node. This node asks the sender for that membership first. */
     OLD_MEMBERSHIP,
-    /** The sender is an acceptor of a former log. That log has ended, and the cluster's present log continues it. */
+    /**
+     * The sender is an acceptor of a former log. That log has ended, and the cluster's present log has taken over from
+     * it.
+     */
     ENDED_LOG,
     /** A challenge response has a token that this node did not issue, or issued too long ago. */
     TOKEN,

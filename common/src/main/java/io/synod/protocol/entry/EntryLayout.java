@@ -48,7 +48,7 @@ final class EntryLayout {
 
     /**
      * The size of an envelope's body: the session, the first value's number, the count of values, and the total length
-     * of the values, which the envelope leaves out.
+     * of the omitted values.
      */
     static final int ENVELOPE_BODY_BYTES = VALUES_PREFIX_BYTES + 4;
 

@@ -52,7 +52,7 @@ public final class EntryReader {
         this.in = batch.buffer();
     }
 
-    /** The index in the batch of the entry that was returned last, from 0. */
+    /** The index of the entry that was returned last. The first entry of the batch has index 0. */
     public int ordinal() {
         return ordinal;
     }

@@ -52,14 +52,15 @@ public sealed interface LogEntry {
      * that builds which do not know this kind of entry still deliver the same values.
      *
      * @param distance how many instances after this entry the membership takes effect. The distance must be at least
-     *     the number of instances that a leader may have undecided. It is {@link Memberships#ALPHA}, or less in tests
+     *     the maximum number of a leader's undecided instances. The distance is {@link Memberships#ALPHA}, or less in
+     *     tests
      * @param next the new membership
      */
     record Members(int distance, Membership next) implements LogEntry {
 
         /**
-         * Returns the memberships that hold once this entry is decided in {@code instance}. All lower instances must be
-         * decided and already reflected in {@code before}.
+         * Returns the memberships that apply after this entry is decided in {@code instance}. All lower instances must
+         * be decided and already reflected in {@code before}.
          */
         public Memberships after(Memberships before, long instance) {
             return before.decided(next, distance, instance);

@@ -46,7 +46,7 @@ public final class ObjectLayout {
     private static final int VALUE_HEADER_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
     private static final int SHORTENED_CHARS = 20;
 
-    /** A value of an object that is stored in a checkpoint. */
+    /** One of an object's values, as a checkpoint stores it. */
     public record Value(long instance, int index, long millis, Bytes bytes) {
 
         /** Encodes the value in the format in which it is appended to a checkpoint. */

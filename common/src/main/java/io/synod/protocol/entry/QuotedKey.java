@@ -27,14 +27,13 @@ public final class QuotedKey {
     }
 
     /**
-     * Returns the key of an entry without the leading byte that marks a quoted key. An unmarked key is returned
-     * unchanged.
+     * Returns an entry's key without the leading byte that marks a quoted key. An unmarked key is returned unchanged.
      */
     public static Bytes bare(Bytes key) {
         return isMarked(key) ? key.slice(1, key.length() - 1) : key;
     }
 
-    /** Returns the key of a marked entry as it was submitted, in quotes. */
+    /** Returns a marked key as it was submitted, in quotes. */
     public static Bytes quoted(Bytes key) {
         return join(new byte[] {'"'}, bare(key), new byte[] {'"'});
     }

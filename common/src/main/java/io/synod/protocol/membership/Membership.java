@@ -59,8 +59,8 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns membership 1, with which a log is formed. It has the configured members and the given storage ids, which
-     * are indexed by acceptor id.
+     * Returns membership 1, with which a log is formed. That membership has the configured members and the given
+     * storage ids. The ids are indexed by acceptor id.
      */
     public Membership formed(List<StorageId> storageIds) {
         List<Member> formed = new ArrayList<>(acceptors.size());
@@ -85,8 +85,8 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
 
     /**
      * Returns whether this membership lets {@code store} vote as the given acceptor (rule M5). Membership 1 also lets a
-     * store vote if the store has a later generation than the listed store. The reason is that earlier builds let an
-     * acceptor rejoin membership 1 with a new store after it had lost the listed store.
+     * store vote if the store has a later generation than the listed store. The reason is that under earlier builds, an
+     * acceptor that had lost the listed store could rejoin membership 1 with a new store.
      */
     public boolean names(int acceptor, StorageId store) {
         StorageId member = storageIdOf(acceptor);

@@ -172,7 +172,7 @@ public record MembershipChange(
     private static boolean put(Member member, List<Member> members) {
         Member before = members.stream().filter(other -> other.id() == member.id()).findAny().orElse(member);
         boolean wasMember = members.remove(before);
-        // A member that is given without an address keeps its present addresses.
+        // If the change names no address for a member, the member keeps its present addresses.
         Member after = member.address().isEmpty()
                 ? new Member(member.id(), member.storageId(), before.address(), before.http())
                 : member;

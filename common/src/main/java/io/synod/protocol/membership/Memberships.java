@@ -13,13 +13,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two memberships of a log that are still needed: the newest and the previous membership. The previous membership
- * governs the instances before the newest membership takes effect. A node that knows all decisions up to an instance
- * also knows the membership that governs {@link #ALPHA} instances later (Lamport, <em>Paxos Made Simple</em>, section
- * 3).
+ * A log's newest and previous membership, which are the only two that are still needed. The previous membership governs
+ * the instances from {@code previousStart} to {@code start - 1}. A node that knows all decisions up to an instance also
+ * knows the memberships of the next {@link #ALPHA} instances (Lamport, <em>Paxos Made Simple</em>, section 3).
  *
  * @param logId the log; unknown until the node has learned of one
- * @param continues the former log that this log continues after the loss of a quorum; unknown if there is none
+ * @param continues the former log, if this log took over from one after the loss of a quorum; otherwise unknown
  * @param newest the newest membership
  * @param start the first instance that the newest membership governs
  * @param previous the previous membership; null if there is none
@@ -162,18 +161,18 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns the instance up to which these memberships alone prove that the log is decided. The proof is rule M9: a
-     * leader proposes the next membership only after all instances below the start of the present membership are
-     * trimmed.
+     * Returns the instance up to which the log is certainly decided, judging by these memberships alone. The result
+     * follows from rule M9: a leader proposes the next membership only after all instances below the start of the
+     * present membership are trimmed.
      */
     public long settled() {
         return previous == null ? takenOver() : previousStart - 1;
     }
 
     /**
-     * Returns the memberships that hold once {@code next} is decided in {@code instance} (rule M1). All lower instances
-     * must be decided and already reflected here. If the number of {@code next} is not the newest number plus one,
-     * another change came first, and {@code next} has no effect.
+     * Returns the memberships that apply after {@code next} is decided in {@code instance} (rule M1). All lower
+     * instances must be decided and already reflected here. If the number of {@code next} is not the newest number plus
+     * one, another change came first, and {@code next} has no effect.
      */
     public Memberships decided(Membership next, int distance, long instance) {
         return next.number() == newest.number() + 1

@@ -38,17 +38,21 @@ public record AcceptorBeacon(
 
     /** Whether an acceptor takes part in votes. */
     public enum Status {
-        /** The log is not formed yet. The acceptor waits until every other acceptor has recorded its storage id. */
+        /**
+         * The log is not formed yet. The acceptor waits until every other acceptor has recorded this acceptor's storage
+         * id.
+         */
         FORMING,
         /** The acceptor votes. */
         VOTING,
         /**
-         * The acceptor lost its store and was told to rejoin. It votes once the leader has made its new store a member.
+         * The acceptor lost its store and was told to rejoin. It votes once the leader has entered the acceptor's new
+         * store in the membership.
          */
         REJOINING,
         /**
-         * The acceptor does not vote. It may have lost its store (rule S10), or its store may have failed. It may also
-         * have been removed, or belong to a different log than the other acceptors.
+         * The acceptor does not vote. It may have lost its store (rule S10), or its store may have failed. The acceptor
+         * may also have been removed, or may belong to a different log than the other acceptors.
          */
         OUT
     }

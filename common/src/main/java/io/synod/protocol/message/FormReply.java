@@ -4,7 +4,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 
 /**
- * Acceptor to acceptor: the answer to a {@link Form}, sent once the noted storage id is durable.
+ * Acceptor to acceptor: the answer to a {@link Form}. The answer is sent after the noted storage id is durable.
  *
  * @param noted the storage id that the sender has noted for the receiver. It is the id in the request, unless the
  *     sender had already noted a different id

@@ -10,7 +10,7 @@ import io.synod.protocol.LogId;
  * @param logId the log that the entries are for
  * @param client the incarnation of the client
  * @param attempt the client's number for the submit, or {@link #NO_ATTEMPT} for entries that a former leader had
- *     queued. Nobody is told if those entries are refused
+ *     queued. If those entries are refused, nobody is told
  * @param entries the entries of the submit
  */
 public record Forward(LogId logId, long client, long attempt, Bytes entries) implements ProposerMessage {

@@ -8,7 +8,7 @@ import io.synod.protocol.LogId;
  *
  * @param logId the leader's log
  * @param ballot the leader's ballot
- * @param watermark the leader knows that all instances up to this one are decided
+ * @param watermark all instances up to this one are decided, as far as the leader knows
  */
 public record Heartbeat(LogId logId, Ballot ballot, long watermark)
         implements AcceptorMessage, LearnerMessage, ProposerMessage {}

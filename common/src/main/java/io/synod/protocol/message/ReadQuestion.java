@@ -4,8 +4,8 @@ import io.synod.protocol.LogId;
 
 /**
  * Learner to acceptor: what is the highest instance that you have accepted? The learner collects enough answers to
- * intersect every phase-2 quorum. Once it has delivered up to the highest instance in those answers, a read from the
- * learner is linearizable.
+ * intersect every phase-2 quorum. Once the learner has delivered up to the highest instance in those answers, a read
+ * from the learner is linearizable.
  *
  * @param number the number of the question, which the answer repeats
  * @param logId the learner's log

@@ -4,8 +4,8 @@ import io.synod.protocol.LogId;
 
 /**
  * Learner (or client) to acceptor: register me until the lease runs out. The learner repeats the message to renew the
- * lease. It also registers again at once when the acceptor has restarted, or when the learner starts or stops wanting
- * values from this acceptor.
+ * lease. The learner also repeats the message at once when the acceptor has restarted, or when the learner starts or
+ * stops wanting values from this acceptor.
  *
  * @param logId the log that the learner knows, or {@link LogId#UNKNOWN}. An acceptor that is still forming a log does
  *     not begin to vote if a learner has delivered instances of a different log

@@ -1,7 +1,7 @@
 package io.synod.protocol.message;
 
 /**
- * Learner to acceptor: send your votes for the instances {@code first} to {@code last} again. The answer is bounded in
+ * Learner to acceptor: resend your votes for the instances {@code first} to {@code last}. The answer is bounded in
  * size, so the learner asks again from where the answer ended.
  *
  * @param first the first instance

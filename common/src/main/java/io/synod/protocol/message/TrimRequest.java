@@ -8,7 +8,7 @@ import java.util.List;
  * trim quorum) have stored it. Only a learner that is allowed to trim sends this request.
  *
  * @param logId the log that is to be trimmed
- * @param instance the highest instance to trim; 0 only asks for the acceptor's trim state
+ * @param instance the highest instance to trim; with 0, the request merely asks for the acceptor's trim state
  * @param excluded the ids of learners that the acceptor is not to wait for
  * @param goneNanos how long an excluded learner must have been silent. If an acceptor has heard the learner more
  *     recently, the acceptor still waits for that learner

@@ -127,8 +127,8 @@ public final class DatagramCipher {
 
     /**
      * Returns the bytes that identify a receiver in the authenticated data: its type and id, or a client's incarnation.
-     * A client's random incarnation may equal the bytes of a configured node. That is harmless, because datagrams to
-     * and from clients are sealed with different keys.
+     * A client's random incarnation may equal the bytes of a configured node. That is harmless, because a node never
+     * uses the same key for datagrams to clients and for datagrams to configured nodes.
      */
     public static byte[] receiverBytes(NodeId receiver) {
         return ByteBuffer.allocate(RECEIVER_BYTES)

@@ -98,7 +98,7 @@ public final class SealKey {
         return scope;
     }
 
-    /** Returns the client key with the same id, which clients are given instead of the cluster key. */
+    /** Returns the client key with the same id. Clients get that key instead of the cluster key. */
     public SealKey forClients() {
         return scope == KeyScope.CLIENT ? this : new SealKey(id, KeyScope.CLIENT, clientSecret);
     }

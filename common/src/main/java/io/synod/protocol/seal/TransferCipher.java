@@ -42,7 +42,8 @@ public final class TransferCipher {
      * @param sealKey a cluster key, not a client key
      * @param asked the salt of the requesting side
      * @param answered the salt of the answering side, drawn for this answer alone
-     * @param about the request, and the answer's metadata that travels outside the sealed stream, such as HTTP headers
+     * @param about a description of the request, and of any metadata of the answer that travels outside the sealed
+     *     stream, such as HTTP headers
      */
     public TransferCipher(SealKey sealKey, long clusterId, byte[] asked, byte[] answered, String about) {
         byte[] secret = sealKey.familySecret(false);

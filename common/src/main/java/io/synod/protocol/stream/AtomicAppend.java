@@ -133,8 +133,8 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
     }
 
     /**
-     * Reads an append. Returns null if the bytes are not an append, in which case they count as a plain value. It never
-     * throws.
+     * Reads an append. Returns null if the bytes are not an append, in which case they count as a plain value. The
+     * method never throws.
      */
     public static @Nullable AtomicAppend read(Bytes value) {
         if (LabeledValue.kindOf(value) != LabeledValue.KIND_APPEND) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * @param whole the whole encoded value
- * @param headersAt the offset in {@code whole} of the total length of the headers
+ * @param headersAt the offset in {@code whole} of the field that holds the total length of the headers
  */
 public record LabeledValue(Bytes whole, int headersAt) {
 
@@ -39,14 +39,14 @@ public record LabeledValue(Bytes whole, int headersAt) {
     private static final int MARK_LOW = 0x8D_F2_35_00;
     private static final int KIND_BITS = 0xFF;
 
-    /** Returns whether a value begins with the 7-byte mark that identifies labeled values and appends. */
+    /** Returns whether a value begins with the 7-byte mark of a labeled value or an append. */
     public static boolean isMarked(Bytes value) {
         return value.length() >= MARK_BYTES && isMarkedAt(value, 0);
     }
 
     /**
-     * Returns whether the mark that identifies labeled values and appends begins at {@code offset}. At least 8 bytes
-     * must remain from that offset on.
+     * Returns whether the mark of a labeled value or an append begins at {@code offset}. At least 8 bytes must remain
+     * from that offset on.
      */
     public static boolean isMarkedAt(Bytes bytes, int offset) {
         return bytes.intAt(offset) == MARK_HIGH && (bytes.intAt(offset + Integer.BYTES) & ~KIND_BITS) == MARK_LOW;
@@ -61,7 +61,8 @@ public record LabeledValue(Bytes whole, int headersAt) {
     }
 
     /**
-     * Parses a value that has streams or headers. Returns null if the bytes do not have that layout. It never throws.
+     * Parses a value that has streams or headers. Returns null if the bytes do not have that layout. The method never
+     * throws.
      */
     public static @Nullable LabeledValue of(Bytes value) {
         int kind = kindOf(value);

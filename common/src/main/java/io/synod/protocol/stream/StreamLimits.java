@@ -34,7 +34,7 @@ public final class StreamLimits {
 
     /**
      * Returns the bytes of a stream's name. A name must not end in an asterisk, because readers use a final asterisk to
-     * select all streams with a prefix.
+     * select all streams whose names begin with a given prefix.
      */
     public static Bytes stream(String name) {
         if (name.endsWith("*")) {
