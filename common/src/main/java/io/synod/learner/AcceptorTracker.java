@@ -15,8 +15,8 @@ import java.util.random.RandomGenerator;
  * Tracks what a learner knows of each acceptor, and makes sure that the acceptors keep sending votes and batches. The
  * learner registers at each acceptor, renews the registration before its lease ends, and deregisters when it stops. The
  * learner asks only one acceptor, the <i>source</i>, for batches, and chooses another source if that acceptor is silent
- * while others are heard. An acceptor's votes count only if the acceptor has said, since its own start, that it belongs
- * to this learner's log.
+ * while others are heard. An acceptor's votes count only if the acceptor has named this learner's log as its own since
+ * the acceptor last started.
  */
 final class AcceptorTracker {
 
@@ -53,8 +53,8 @@ final class AcceptorTracker {
     private long heartbeatWatermark;
     /**
      * The highest trim point reported by acceptors outside the membership that decides the next instance. A learner
-     * that is behind may no longer hear the acceptors of that membership. It then learns only from the other acceptors
-     * that its next instance is trimmed.
+     * that is behind may no longer hear the acceptors of that membership. Then only the other acceptors can tell the
+     * learner that its next instance is trimmed.
      */
     private long trimmedElsewhere;
     private long votedNanos;
@@ -246,7 +246,7 @@ final class AcceptorTracker {
         }
     }
 
-    /** Returns whether an acceptor has said, since its own start, that it belongs to this learner's log. */
+    /** Returns whether an acceptor has named this learner's log as its own since the acceptor last started. */
     boolean isOfLog(int acceptor) {
         return logId.isKnown() && states[acceptor].logId.equals(logId);
     }
@@ -317,7 +317,7 @@ final class AcceptorTracker {
         return false;
     }
 
-    /** Returns whether an acceptor was heard recently, and votes in this learner's log. */
+    /** Returns whether an acceptor votes in this learner's log and was heard recently. */
     boolean speaks(int acceptor, long nowNanos) {
         State state = states[acceptor];
         return state.incarnation != 0

@@ -6,14 +6,14 @@ import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers whether each of the newest appends succeeded (its <i>verdict</i>), for clients that ask. Verdicts are not
- * stored in snapshots, so a learner may not know the verdict of an append.
+ * Remembers the <i>verdict</i> of each recent append, which says whether the append succeeded. Clients may ask for
+ * these verdicts. Verdicts are not stored in snapshots, so a learner may not know the verdict of an append.
  */
 final class AppendVerdicts {
 
     /**
-     * The most verdicts that are remembered. This limit is high enough, because a client asks for a verdict within a
-     * round trip of the delivery, and has at most 4,096 questions open.
+     * The most verdicts that are remembered. This limit is high enough, because a client has at most 4,096 questions
+     * open, and asks for a verdict within a round trip of the delivery.
      */
     private static final int VERDICTS_MAX = 1 << 15;
 

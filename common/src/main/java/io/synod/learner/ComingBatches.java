@@ -13,7 +13,7 @@ final class ComingBatches {
 
     /**
      * The extra wait for each byte of a batch; it is the time that a byte takes at 80 Mbit/s. The wait is needed
-     * because the acceptor that sends batches to this learner may receive a batch later than the quorum does.
+     * because the acceptor that sends batches to this learner may itself receive a batch later than the quorum does.
      */
     private static final long LAG_NANOS_PER_BYTE = 100;
 

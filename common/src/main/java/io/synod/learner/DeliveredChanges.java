@@ -27,7 +27,7 @@ final class DeliveredChanges {
     /**
      * Applies the collected changes to the known memberships and returns the result. Changes that the result includes
      * are forgotten. A change is skipped if it was decided before the newest membership took effect. Such a change is
-     * either void (it never takes effect), or belongs to a former log that this log continues (rule M9).
+     * either void (it never takes effect), or was taken over from a former log (rule M9).
      */
     Memberships addTo(Memberships known) {
         Memberships all = known;

@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the index of each value within its instance, for the newest instances. The indexes are for clients that
- * cannot work out the index themselves ({@link io.synod.protocol.message.Locate}). The values themselves are not kept.
- * Only a bounded number of instances and of {@link Run}s is remembered.
+ * For the newest instances, remembers the index of each value within its instance. Clients ask for an index if they
+ * cannot work it out themselves ({@link io.synod.protocol.message.Locate}). The values themselves are not kept. Only a
+ * bounded number of instances and of {@link Run}s is remembered.
  */
 final class DeliveredPlaces {
 

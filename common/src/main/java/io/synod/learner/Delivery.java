@@ -35,7 +35,7 @@ final class Delivery {
 
     /**
      * @param recovered what the learner's store remembers
-     * @param reports is notified of each delivered instance, as is {@code trim}
+     * @param reports is notified of each delivered instance; {@code trim} is notified too
      */
     Delivery(LearnerSettings settings, LearnerRecovery recovered, Reports reports, TrimRequester trim,
             LearnerRules rules) {

@@ -4,17 +4,17 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks how far this learner's log is durable, as its store reports. A learner without a store counts what it
- * delivered as durable. This class also bounds how much may be delivered and not yet durable (rule L2), and decides
- * when the next snapshot is due.
+ * Tracks how far this learner's log is durable, as its store reports. Without a store, every delivered instance counts
+ * as durable. This class also limits how far delivery may run ahead of the store (rule L2), and decides when the next
+ * snapshot is due.
  */
 final class DurableProgress {
 
     private final LearnerSettings.Storing settings;
     private final LearnerRules rules;
     /**
-     * The length of each batch that is delivered but not durable yet, in bytes, from instance {@link #firstUnstored}
-     * on.
+     * The lengths in bytes of the batches that are delivered but not durable yet. The first length belongs to instance
+     * {@link #firstUnstored}.
      */
     private final ArrayDeque<Integer> unstored = new ArrayDeque<>();
 

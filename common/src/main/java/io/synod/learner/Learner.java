@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
  * compares hashes. {@link TrimRequester} asks acceptors to trim. {@link ReadQuestions} finds out which instance a read
  * must wait for.
  *
- * <p>A configured learner begins after the last instance in its store, or at instance 1 if the store is empty. It
- * reports that it holds an instance only after its service has made the instance durable. The learner inside a client
- * begins after the highest instance that the acceptors know to be decided, and delivers only the values of the sessions
- * that it is told to expect. It sends no reports and compares no hashes.
+ * <p>A configured learner begins after the last instance in its store, or at instance 1 if the store is empty. Only
+ * after its service has made an instance durable does the learner report that it holds the instance. The learner inside
+ * a client begins after the highest instance that the acceptors know to be decided, and delivers only the values of the
+ * sessions that it is told to expect. It sends no reports and compares no hashes.
  */
 public final class Learner implements Role {
 
@@ -145,9 +145,9 @@ public final class Learner implements Role {
     }
 
     /**
-     * Outputs a notice if this learner has stopped or started being a member. A learner that is not a member delivers
-     * as long as acceptors serve it, and still serves its peers. But readers must not assume that its log is complete
-     * (rule M24).
+     * Outputs a notice if this learner has stopped or started being a member. A learner that is not a member still
+     * serves its peers, and keeps delivering as long as acceptors serve it. But readers must not assume that its log is
+     * complete (rule M24).
      */
     private void noteWhetherMember(Memberships known, Effects effects) {
         String why = known.leaveOut(settings.layout().learner(settings.id()))
@@ -314,8 +314,8 @@ public final class Learner implements Role {
 
     /**
      * Records that part of the store is unreadable. The learner continues, but from now on holds only the instances
-     * before the damage. It reports the lower position under a storage id of a higher generation, which cancels its
-     * earlier reports.
+     * before the damage. It reports the lower position under a storage id of a higher generation. That report cancels
+     * the learner's earlier reports.
      *
      * @param drawn a random number for the new storage id
      */
@@ -343,9 +343,9 @@ public final class Learner implements Role {
     }
 
     /**
-     * Continues from a peer's snapshot. The snapshot must belong to this log and be ahead of this learner. It replaces
-     * the learner's own log, so it is used only if the acceptors have trimmed the instance that this learner needs
-     * next.
+     * Continues from a peer's snapshot. The snapshot must belong to this log and be ahead of this learner. The snapshot
+     * replaces the learner's own log, so the learner uses it only if the acceptors have trimmed the instance that this
+     * learner needs next.
      *
      * @param state the result of {@link #read} for this snapshot; the learner takes ownership of it
      * @return how far this learner is now
@@ -388,7 +388,7 @@ public final class Learner implements Role {
      * @param request any number that the caller chooses; the outcome carries the same number
      * @param instance the highest instance to trim, 1 or more
      * @param excluded the ids of learners that the acceptors should stop waiting for, until those learners report
-     *     again. Acceptors exclude a learner only if it has been silent for long enough
+     *     again. Acceptors exclude only a learner that has been silent for long enough
      */
     public void requestTrim(long request, long instance, List<Integer> excluded, long nowNanos, Effects effects) {
         trim.request(request, instance, excluded, delivered(), nowNanos, effects);
@@ -487,7 +487,7 @@ public final class Learner implements Role {
         }
     }
 
-    /** Returns whether the sender is an acceptor of the present members, and if so records that it was heard. */
+    /** Returns whether the sender is an acceptor in the present membership. If so, records that it was heard. */
     private boolean isFromAcceptor(Sender from, long nowNanos) {
         if (!layout.acceptorIds().contains(from.id()) || !from.node().type().hosts(RoleType.ACCEPTOR)) {
             return false;

@@ -16,7 +16,7 @@ public sealed interface LearnerNotice extends LearnerOutput {
     record Registered(int acceptor, LogId logId, boolean values) implements LearnerNotice {}
 
     /**
-     * The acceptor that is asked for batches changed.
+     * The learner now asks a different acceptor for batches.
      *
      * @param from the id of the acceptor that was asked before
      * @param to the id of the acceptor that is asked from now on
@@ -28,7 +28,7 @@ public sealed interface LearnerNotice extends LearnerOutput {
      * A gap is closed: the instances that the learner had to request from the acceptors are now delivered.
      *
      * @param first the first instance of the gap
-     * @param last the highest instance that was known to be decided when the learner last asked for the gap
+     * @param last the highest instance that the learner knew to be decided at its last request for the gap
      * @param nanos how long delivery waited for the missing instances, in nanoseconds
      */
     record GapRepaired(long first, long last, long nanos) implements LearnerNotice {}

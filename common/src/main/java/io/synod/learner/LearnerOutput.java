@@ -3,8 +3,8 @@ package io.synod.learner;
 import io.synod.role.Output;
 
 /**
- * An event that a learner hands to its service, or to the client that contains it. Events are output in the order in
- * which they happened.
+ * An event that a learner hands to its service, or to the client that the learner runs in. Events are output in the
+ * order in which they happened.
  */
 public sealed interface LearnerOutput extends Output
         permits Decided,

@@ -105,8 +105,8 @@ class LearnerRules {
     }
 
     /**
-     * Returns the instance that must be delivered before a read is served. It is the highest of the {@code needed}
-     * lowest answers (rule M11).
+     * Returns the instance that must be delivered before a read is served. This method takes the {@code needed} lowest
+     * answers and returns the highest of them (rule M11).
      *
      * @param answers one answer from each acceptor that has answered, in rising order; at least {@code needed}
      */
@@ -143,7 +143,7 @@ class LearnerRules {
         return memberships.at(instance);
     }
 
-    /** Returns whether the values that wait for lower numbers take more room than learners may buffer (rule L2). */
+    /** Returns whether the buffered out-of-order values take more room than learners allow (rule L2). */
     boolean exceedsBuffered(long cost) {
         return cost > SessionLimits.BUFFERED_TOTAL_BYTES_MAX;
     }
@@ -164,7 +164,7 @@ class LearnerRules {
 
     /**
      * Returns whether an append's condition holds for a stream that is not remembered. Such a stream may have values up
-     * to {@code floor}, so the condition holds only if its position is above {@code floor} (rule T5).
+     * to {@code floor}, so the condition holds only if the condition's position is above {@code floor} (rule T5).
      */
     boolean holdsForForgotten(Place since, Place floor) {
         return floor.isBefore(since);

@@ -21,15 +21,15 @@ import java.util.List;
  *     {@code ownSessions} uses them
  * @param leaseNanos how long an acceptor remembers a registration; the learner registers again after a third of this
  *     time
- * @param sourceSilentNanos how long the acceptor that supplies the batches may be silent, or send no vote while other
- *     acceptors vote. After this time another acceptor is asked for batches
+ * @param sourceSilentNanos how long the acceptor that supplies the batches may be silent, or may fail to vote while
+ *     other acceptors vote. After this time the learner asks another acceptor for batches
  * @param windowInstances how many undelivered instances are kept; must be a power of two
  * @param windowBytesMax how many bytes of undelivered batches are kept, in addition to the batch that is delivered next
  * @param resendInstancesMax how many instances are asked for at once
  * @param repairNanosMin the shortest time that the learner waits for a missing instance to arrive before requesting it
  * @param repairNanosMax the longest wait between two requests for the same missing instance
- * @param reportNanos the time between two reports of how far the learner's log is durable; it applies while that
- *     position keeps changing
+ * @param reportNanos the time between two reports while the learner's durable position keeps changing. A report says
+ *     how far the learner's log is durable
  * @param trim when, and whether, this learner asks acceptors to trim
  * @param catchUp whether the learner takes trimmed instances from another learner; if not, it stops when it needs a
  *     trimmed instance
@@ -63,8 +63,8 @@ public record LearnerSettings(
      * @param slackInstances how many of the newest instances the learner leaves untrimmed, so that the learners inside
      *     clients can still get those instances
      * @param goneNanos how long another learner must have been silent before acceptors may stop waiting for it
-     * @param othersFirstNanos how long the learner delays its request for a trim that is due, so that another learner
-     *     can ask first; 0 if this learner should be the first to ask
+     * @param othersFirstNanos how long the learner waits before it asks for a trim that is due. The delay lets another
+     *     learner ask first. Use 0 if this learner should be the first to ask
      * @param takeOverNanos how long the learner waits after a change of members before it asks to trim the instances
      *     that the former members decided. The delay lets the learners inside clients get those instances first
      */
@@ -197,7 +197,7 @@ public record LearnerSettings(
                 Storing.MEMORY);
     }
 
-    /** Returns a copy with other members, which need not include this learner. */
+    /** Returns a copy with other members. This learner need not be one of them. */
     LearnerSettings withMembers(ClusterLayout members, Quorums newQuorums) {
         return new LearnerSettings(id, ownSessions, members, newQuorums, sessionFloor, leaseNanos, sourceSilentNanos,
                 windowInstances, windowBytesMax, resendInstancesMax, repairNanosMin, repairNanosMax, reportNanos, trim,

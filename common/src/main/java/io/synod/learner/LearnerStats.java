@@ -7,12 +7,13 @@ package io.synod.learner;
  * @param valuesDelivered values delivered
  * @param duplicates values that were dropped because the same value had already been delivered or buffered
  * @param refused decided values that are never delivered. A value is refused if its session is unknown or has ended. It
- *     is also refused if it does not fit the session's window or buffer, or if its idempotency key is remembered with
- *     another value
+ *     is also refused if it does not fit the session's window or buffer, or if another value was delivered under its
+ *     idempotency key and that key is still remembered
  * @param malformed batches, or blocks of values, whose bytes cannot be decoded
  * @param keysForgotten idempotency keys that were forgotten before they expired, because the key table was full
  * @param repeats resend requests sent
- * @param readQuestions read questions asked of the acceptors; one question serves all reads that wait for it
+ * @param readQuestions questions that the learner asked the acceptors in order to serve reads; one question serves all
+ *     reads that wait for it
  * @param droppedVotes votes that were not counted. A vote is dropped if its acceptor is not known to belong to this
  *     log. It is also dropped if its instance is too far ahead of the next instance, or if its batch is damaged
  */

@@ -23,7 +23,7 @@ public record LearnerStopped(Reason reason, long delivered, String detail) imple
         HASH_DIFFERS,
         /** An instance has two different batches where only one is possible (rule S5). */
         TWO_VALUES,
-        /** The acceptors belong to a different log than the log that the learner has delivered so far. */
+        /** The learner has delivered instances of one log, but the acceptors belong to another log. */
         OTHER_LOG,
         /** The learner's store failed, so further instances could not be stored. */
         STORE_FAILED;

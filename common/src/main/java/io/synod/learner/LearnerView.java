@@ -14,13 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param logId the log
  * @param storageId the learner's storage id
  * @param delivered the last instance delivered
- * @param values how many values the log has delivered up to that instance, including those before this learner started
+ * @param values how many values the log has delivered up to that instance, including values from before this learner
+ *     started
  * @param held the instance up to which the learner's log is durable; without a store, the last instance delivered
  * @param known the highest instance known to be decided
  * @param valueSource the id of the acceptor that is asked for batches
  * @param sessions how many sessions are open
  * @param keys how many idempotency keys are remembered
- * @param windowBytes how many bytes of undelivered batches wait
+ * @param windowBytes how many bytes of undelivered batches the learner holds
  * @param patienceMicros how long the learner waits for a missing instance to arrive before requesting it
  * @param acceptors the acceptors by id
  * @param counters the learner's counters
@@ -85,7 +86,7 @@ public record LearnerView(
      *
      * @param id the acceptor's id
      * @param registered whether this learner is registered at the acceptor
-     * @param speaks whether the acceptor was heard recently, and votes in this learner's log
+     * @param speaks whether the acceptor votes in this learner's log and was heard recently
      * @param trimPoint the instance up to which the acceptor has trimmed
      */
     public record AcceptorView(int id, boolean registered, boolean speaks, long trimPoint) {}

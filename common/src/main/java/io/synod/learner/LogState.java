@@ -11,8 +11,8 @@ import java.util.List;
  * position of each stream, the consumers, the protocol level and the rolling hash. The state depends only on the log.
  * So it can be snapshotted, given to a peer, and rebuilt from a snapshot and the log after it.
  *
- * <p>Inside a client the state covers only that client's sessions, and is neither snapshotted nor compared with other
- * learners. Not thread-safe.
+ * <p>Inside a client the state covers only that client's sessions, and is neither snapshotted nor compared with the
+ * state of other learners. Not thread-safe.
  */
 public final class LogState {
 

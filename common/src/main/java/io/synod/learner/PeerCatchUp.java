@@ -5,9 +5,9 @@ import io.synod.role.Effects;
 import java.util.List;
 
 /**
- * Decides whether the acceptors can still supply the learner's next instance, and catches up from another learner (a
- * peer) if they cannot. The learner takes a peer's snapshot that lies beyond its own position, and then the peer's log
- * after that snapshot, instance by instance.
+ * Decides whether the acceptors can still supply the learner's next instance. If they cannot, the learner catches up
+ * from another learner (a peer). The learner takes from the peer a snapshot that is ahead of the learner's position.
+ * Then it takes the peer's log after that snapshot, instance by instance.
  */
 final class PeerCatchUp {
 
@@ -43,7 +43,8 @@ final class PeerCatchUp {
     }
 
     /**
-     * Checks whether the acceptors can supply the next instance, if anything has changed since the last check.
+     * Checks whether the acceptors can supply the next instance. The check is skipped if nothing has changed since the
+     * last check.
      *
      * @return false if the learner cannot continue, because the acceptors cannot supply the instance and catching up is
      *     turned off
@@ -99,8 +100,9 @@ final class PeerCatchUp {
 
     /**
      * Whether an acceptor may still send its vote. The learner normally stops expecting the vote after many unanswered
-     * requests. A learner that may catch up then turns to a peer, and the learner inside a client can restart at the
-     * end of the log. Any other learner has no such alternative, so it keeps waiting for an acceptor that is silent.
+     * requests. The learner then turns to a peer, if catching up is turned on. The learner inside a client can restart
+     * at the end of the log. Any other learner has no such alternative, so it keeps waiting for an acceptor that is
+     * silent.
      */
     private boolean maySendVote(int acceptor, long nowNanos) {
         boolean hasNoOtherSource = !settings.catchUp() && !settings.ownSessions();

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out how far this learner must deliver before it may answer a read (rules M11 to M13). The learner sends the
- * acceptors a <i>question</i>, and each answers with the highest instance that it has accepted. Of the N acceptors, a
- * phase-2 quorum of q2 has accepted every instance that was delivered anywhere. So such an instance is at or below the
- * highest answer in any set of N - q2 + 1 answers. A read uses the set of the lowest answers, because an acceptor may
- * name an instance that is never decided, and then die. No leader, lease or clock is involved. One question is in
- * progress at a time, and it serves all reads that began before it was first sent.
+ * acceptors a <i>question</i>, and each answers with the highest instance that it has accepted. If an instance was
+ * delivered anywhere, then a phase-2 quorum (q2 of the N acceptors) has accepted it. So such an instance is at or below
+ * the highest answer in any set of N - q2 + 1 answers. A read uses the set of the lowest answers, because an acceptor
+ * may name an instance that is never decided, and then die. No leader, lease or clock is involved. One question is in
+ * progress at a time, and it serves all reads that began before the question was first sent.
  */
 final class ReadQuestions {
 
@@ -70,7 +70,7 @@ final class ReadQuestions {
         this.number = random.nextLong() >>> 2;
     }
 
-    /** Asks the acceptors of the newest membership from now on (rule M11). */
+    /** Sends all further questions to the acceptors of the newest membership (rule M11). */
     void onMemberships(Memberships newMemberships) {
         memberships = newMemberships;
         layout = newMemberships.newest().layout();

@@ -11,10 +11,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The idempotency keys of delivered values, from all sessions, with the position of each value. A key expires like a
- * session, when no entry has named the key for more than {@link SessionLimits#expiryInstances} instances. When the
- * table is full, the least recently used key is forgotten, and {@link #forgotten()} counts it. The table depends only
- * on the log (rule S8).
+ * The idempotency keys of delivered values, from all sessions, with the position of each value. Like a session, a key
+ * expires when no entry has named it for more than {@link SessionLimits#expiryInstances} instances. When the table is
+ * full, the least recently used key is forgotten, and {@link #forgotten()} counts it. The table depends only on the log
+ * (rule S8).
  */
 final class RememberedKeys {
 
@@ -73,8 +73,8 @@ final class RememberedKeys {
     /**
      * Returns the digest of an entry's key, without quotes. The log may already hold a value whose key was stored with
      * its quotes included (see {@link QuotedKey}). So if the entry's key came in quotes, this method looks for such a
-     * value. A value that is found is remembered under the key without quotes from then on, and that key counts as used
-     * in this instance.
+     * value. If there is one, the table remembers it from then on under the unquoted key, and marks that key as used in
+     * this instance.
      */
     Digest named(Bytes key, long instance) {
         Digest bare = Digest.of(QuotedKey.bare(key));

@@ -12,8 +12,8 @@ import java.util.List;
  * Closes gaps by asking the acceptors for missing votes and batches. The <i>head</i> is the next instance to deliver.
  * The head is <i>blocked</i> if its votes or its batch are missing, although the head or a later instance is known to
  * be decided. Most gaps close without a request, because votes and batches merely travel separately. This class
- * measures how long such gaps last, and sends a request only when the head is blocked for longer. The requested ranges
- * grow while requests are answered, and shrink when they are not.
+ * measures how long such gaps last, and sends a request only when the head stays blocked for longer than that. The
+ * requested ranges grow while requests are answered, and shrink when they are not.
  */
 final class Repair {
 
@@ -163,9 +163,9 @@ final class Repair {
     private void headCame(long next, long nowNanos) {
         long blockedNanos = nowNanos - headSinceNanos;
         needlessNanos -= needlessNanos / 16;
-        // If the instance was missing for longer than a reply takes, its messages were lost, and it arrived only
-        // because another learner asked for it. Such a delay says nothing about how long to wait before a request, so
-        // it is not sampled.
+        // If the instance was missing for longer than a reply takes, then its messages were lost. The instance arrived
+        // only because another learner asked for it. Such a delay says nothing about how long to wait before a request,
+        // so it is not sampled.
         if (attempts == 0 && head > askedLast && blockedNanos <= replyWaitNanos()) {
             blockedTime.onSample(blockedNanos);
         } else if (attempts == 1) {
@@ -266,9 +266,9 @@ final class Repair {
     }
 
     /**
-     * Asks the proposers to propose instances at or below the watermark again. This is needed if no ballot has a quorum
-     * although every acceptor that is heard has sent its vote. That happens if an acceptor is down, or if the votes are
-     * split between two ballots.
+     * Asks the proposers to propose instances again, but none above the watermark. This is needed if all acceptors that
+     * the learner hears have voted, and still no ballot has a quorum. That happens if an acceptor is down, or if the
+     * votes are split between two ballots.
      */
     private void repropose(long nowNanos, Effects effects) {
         long end = head;

@@ -12,9 +12,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports to acceptors and other learners how far this learner's log is durable, and compares rolling hashes with the
- * other learners (rule S13). If a learner stops because its log may be wrong, it retracts its earlier reports. It does
- * so by reporting for a while that it holds nothing.
+ * Tells acceptors and other learners how far this learner's log is durable, and compares rolling hashes with the other
+ * learners (rule S13). If a learner stops because its log may be wrong, it retracts its earlier reports. It does so by
+ * reporting for a while that it holds nothing.
  */
 final class Reports {
 
@@ -133,8 +133,8 @@ final class Reports {
      * hashes too, because the other learners may not have received the hashes yet, and need them to detect that the
      * logs differ.
      *
-     * @param hashes whether to report the hashes; false if an earlier run already reported them, because the other
-     *     learners may have been repaired since
+     * @param hashes whether to report the hashes; false if an earlier run already reported them. The other learners may
+     *     have been repaired since that run
      */
     void takeBack(boolean hashes) {
         mode = Mode.TAKING_BACK;

@@ -11,9 +11,9 @@ import io.synod.protocol.entry.ValueBlocks;
  * @param session the session
  * @param firstNumber the number of the first value
  * @param count how many values there are, 1 or more
- * @param firstIndex the index of the first value among the deliveries of the instance, from 0. The other values have
- *     the following indexes. The learner inside a client gives {@link #INDEX_UNKNOWN} if values of other clients
- *     precede the run in the instance
+ * @param firstIndex the index of the first value among the deliveries of the instance, from 0. The other values follow
+ *     at consecutive indexes. Inside a client, the index is {@link #INDEX_UNKNOWN} if values of other clients precede
+ *     the run in the instance
  * @param body the values, each as a 32-bit length and its bytes, without anything before the first or after the last
  */
 public record Run(SessionId session, long firstNumber, int count, int firstIndex, Bytes body) {

@@ -3,8 +3,8 @@ package io.synod.learner;
 import io.synod.protocol.SessionId;
 
 /**
- * A session of this client has been idle for so long that it may be lost, unless it is used or renewed through the log.
- * This event is output once for each idle period.
+ * A session of this client has been idle for a long time. The client may lose the session unless a log entry uses or
+ * renews it. This event is output once for each idle period.
  *
  * @param session the session
  */

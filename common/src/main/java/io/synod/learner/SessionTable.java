@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Inside a client the table has not seen the beginning of the log, so it follows only the sessions that it was told
  * to expect. It assumes the smallest limits that a cluster may have, and gives up a session as soon as a table with
  * those limits could have dropped the session. The client's table also does not know which idempotency keys were used.
- * So a value with a key that this table outputs may be a duplicate. The output means only that the session has reached
- * the value's number.
+ * So when this table outputs a value that has a key, the value may be a duplicate. The output means only that the
+ * session has reached the value's number.
  */
 final class SessionTable {
 
@@ -394,8 +394,8 @@ final class SessionTable {
     }
 
     /**
-     * Decodes a value with a key as an append. Returns null if the value is not an append. The result is always null
-     * below protocol level 3, and inside a client.
+     * Decodes an append from a value that has a key. Returns null if the value is not an append. The result is always
+     * null below protocol level 3, and inside a client.
      */
     private @Nullable AtomicAppend appendIn(LogEntry.Values values, @Nullable Digest key) {
         return key == null || uses != null || level < Levels.LINKS ? null : AtomicAppend.read(onlyValueOf(values));
@@ -495,10 +495,10 @@ final class SessionTable {
     }
 
     /**
-     * Gives up the client's sessions that other learners may have ended because too many values were buffered. The
-     * client does not see the buffers of other sessions. But learners end only the session that has waited longest. So
-     * the client adds up the blocks that were decided since a session began to wait. The session is safe until that sum
-     * exceeds the limit that all sessions share.
+     * Gives up each of the client's sessions that other learners may have ended for lack of buffer space. The client
+     * does not see the buffers of other sessions. But learners end only the session whose buffered values have waited
+     * longest. So the client adds up the blocks that were decided since a session began to wait. The session is safe
+     * until that sum exceeds the limit that all sessions share.
      */
     private void giveUpWaiting() {
         while (!waiting.isEmpty() && rules.exceedsBuffered(sessionsCost - waiting.first().sessionsCostThen)) {
@@ -547,9 +547,9 @@ final class SessionTable {
     }
 
     /**
-     * Gives up each of the client's sessions that other learners might drop to make room for a new session. It assumes
-     * that their table has the smallest allowed size. This method is called only inside a client, before each entry
-     * that opens a session.
+     * Gives up each of the client's sessions that other learners might drop to make room for a new session. This method
+     * assumes that those learners' tables have the smallest allowed size. It is called only inside a client, before
+     * each entry that opens a session.
      */
     private void giveUp() {
         List<Session> lost = new ArrayList<>();
@@ -565,9 +565,9 @@ final class SessionTable {
 
     /**
      * Asks the client to renew each session that is halfway to expiring, or halfway to being dropped from a full table.
-     * A full table drops a session only when a new session is opened. So the second case applies only if sessions were
-     * opened since the session's last use. Without this condition, the renewals of idle sessions would trigger each
-     * other for ever.
+     * A full table drops a session only when a new session is opened. So the second case applies only if other sessions
+     * were opened since this session's last use. Without this condition, the renewals of idle sessions would trigger
+     * each other for ever.
      */
     private void askRenewals() {
         for (Session session : byIdleness) {

@@ -6,10 +6,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 
 /**
- * Counts, for each session of this client, how many distinct other sessions were used since its last use. The learner
- * inside a client does not know the session table. But a table of n sessions can evict a session only if n - 1 other
- * sessions were used at least as recently, measured in instances. The order of uses within one instance does not
- * matter, because among equally idle sessions the table evicts the session with the lowest id.
+ * For each session of this client, counts how many distinct other sessions were used since that session's last use. The
+ * learner inside a client does not know the full session table. But a table that has room for n sessions can evict a
+ * session only if n - 1 other sessions were used at least as recently, measured in instances. The order of uses within
+ * one instance does not matter, because among equally idle sessions the table evicts the session with the lowest id.
  */
 final class SessionUses {
 

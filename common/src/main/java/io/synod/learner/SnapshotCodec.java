@@ -17,10 +17,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes a {@link LogState} in big-endian order. Format 3 is written until the log names a protocol level above 2, so
- * that earlier versions can read the snapshot. After that, format 4 is written, which adds the level. From the log's
- * first append on, format 5 is written, which adds the streams. Format 2 is only read, and lacks the field "buffered
- * since instance". In the following layout, each field's size in bytes is given in parentheses:
+ * Encodes a {@link LogState} in big-endian order. Until the log names a protocol level above 2, format 3 is written,
+ * which earlier versions can read. After that, format 4 is written, which adds the level. From the log's first append
+ * on, format 5 is written, which adds the streams. Format 2 is only read, and lacks the field "buffered since
+ * instance". In the following layout, each field's size in bytes is given in parentheses:
  *
  * <pre>
  *   format number (4)

@@ -13,9 +13,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a snapshot in slices, so that no round of the event loop takes long. Writing a snapshot with two million keys
- * at once would take longer than the leader timeout. Nothing may be applied to the state until the snapshot is
- * complete.
+ * Writes a snapshot in slices, so that no round of the event loop takes long. If a snapshot has two million keys,
+ * writing it in one round would take longer than the leader timeout. Nothing may be applied to the state until the
+ * snapshot is complete.
  */
 final class SnapshotWriter {
 

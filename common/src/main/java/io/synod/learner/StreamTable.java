@@ -94,7 +94,7 @@ final class StreamTable {
     }
 
     /**
-     * Records each delivered value as the last value of the streams that it is labeled with. The first value in
+     * Records each delivered value as the last value of every stream that the value is labeled with. The first value in
      * {@code body} has the index {@code firstIndex}.
      */
     void delivered(Bytes body, long instance, int firstIndex) {
@@ -126,7 +126,7 @@ final class StreamTable {
         }
     }
 
-    /** Returns whether all conditions of an append hold, and all consumers that it moves can be moved. */
+    /** Returns whether all conditions of an append hold, and all its changes to consumers' positions are allowed. */
     boolean holds(AtomicAppend append) {
         for (AtomicAppend.Condition condition : append.conditions()) {
             Place end = ends.get(hashOf(Bytes.ofUtf8(condition.stream())));

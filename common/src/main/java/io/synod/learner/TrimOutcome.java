@@ -25,7 +25,8 @@ public record TrimOutcome(
     public static final long NOT_ANSWERED_YET = -1;
 
     /**
-     * A learner that acceptors were asked to exclude, but still wait for because it has not been silent long enough.
+     * A learner that the request asked to exclude. Some acceptors still wait for this learner, because it has not been
+     * silent long enough.
      *
      * @param learner the learner's id
      * @param acceptors the ids of the acceptors that still wait for the learner
@@ -45,7 +46,7 @@ public record TrimOutcome(
         /**
          * Too few learners hold the instance durably yet; a trim needs the trim quorum of learners. If this learner had
          * already delivered the instance at the time of the request, the acceptors will trim the instance by themselves
-         * once that quorum holds it. If it had not, the acceptors were not asked to trim.
+         * once that quorum holds it. Otherwise this learner did not ask the acceptors to trim.
          */
         BLOCKED,
         /** Too few acceptors answered in time. */

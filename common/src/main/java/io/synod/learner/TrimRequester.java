@@ -204,8 +204,8 @@ final class TrimRequester {
 
     /**
      * Starts a trim that a caller has requested. If this learner has not delivered the instance yet, acceptors are not
-     * asked to trim it. A request for a future instance would make them trim each new instance as soon as learners hold
-     * it, perhaps for a long time. The learners inside clients would then miss instances.
+     * asked to trim it. A request for a future instance might stay in force for a long time. Meanwhile acceptors would
+     * trim each new instance as soon as learners hold it. The learners inside clients would then miss instances.
      *
      * @param gone the learners that acceptors should not wait for. If any acceptor excludes such a learner, all later
      *     requests name that learner too, until the learner sends a report
@@ -236,8 +236,8 @@ final class TrimRequester {
 
     /**
      * Repeats the trim request to an acceptor that has restarted and so has forgotten the request. The request is
-     * repeated until the acceptor excludes the same learners again, which it does only after those learners have been
-     * silent for long enough.
+     * repeated until the acceptor excludes the same learners as before. The acceptor excludes them only after they have
+     * been silent for long enough.
      */
     void onRestart(int acceptor, long nowNanos) {
         asked[acceptor] = 0;

@@ -157,7 +157,7 @@ final class VoteWindow {
         return batch == null || keep(slot, ballot, checksum, batch, envelopes) ? Offer.TAKEN : Offer.NO_ROOM;
     }
 
-    /** Counts a vote; returns false if the instance is now decided with two batches. */
+    /** Counts a vote; returns false if two different batches are now decided in the instance. */
     private boolean vote(Slot slot, int acceptor, Ballot ballot, long checksum) {
         Ballot before = slot.votes[acceptor];
         if (before != null && before.isAbove(ballot)) {
@@ -239,12 +239,12 @@ final class VoteWindow {
         }
     }
 
-    /** The highest instance whose batch has arrived, even if it lay beyond the window. */
+    /** The highest instance whose batch has arrived. Instances beyond the window count too. */
     long batchMax() {
         return batchMax;
     }
 
-    /** Returns whether the window holds a batch for the instance, of any ballot. */
+    /** Returns whether the window holds a batch for the instance. The batch may be from any ballot. */
     boolean hasBatch(long instance) {
         Slot slot = find(instance);
         return slot != null && slot.batch != null;

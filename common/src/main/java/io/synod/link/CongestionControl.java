@@ -57,8 +57,8 @@ final class CongestionControl {
     private static final long PACED_NANOS_MIN = 1_000_000;
 
     /**
-     * A burst may be as large as the pacing rate allows in this time, because the event loop may wake up late by this
-     * much.
+     * The event loop may wake up this much too late. So a burst may contain all the bytes that pacing allows during
+     * this time.
      */
     private static final long BURST_NANOS = 2_000_000;
 
@@ -71,8 +71,8 @@ final class CongestionControl {
     private static final long BATCH_NANOS = 3_000_000;
 
     /**
-     * The bytes that a path is assumed to hold for each nanosecond of its round trip, in addition to the receiver's
-     * buffer. This corresponds to 8 Gbit/s.
+     * A path is assumed to hold this many bytes for each nanosecond of its round trip, which corresponds to 8 Gbit/s.
+     * The receiver's buffer is counted separately.
      */
     private static final long PATH_BYTES_PER_NANO = 1;
 
@@ -87,7 +87,7 @@ final class CongestionControl {
     private long queueUntilNanos = Long.MIN_VALUE;
     private long reducedNanos = Long.MIN_VALUE;
 
-    /** How many bytes pacing allows to be sent now. It is negative after a fragment that was larger than the credit. */
+    /** How many bytes pacing allows to be sent now. Sending a larger fragment makes this credit negative. */
     private double credit;
 
     private long creditedNanos = Long.MIN_VALUE;

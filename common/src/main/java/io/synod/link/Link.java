@@ -55,7 +55,8 @@ public final class Link implements LinkState {
     /**
      * Creates a link.
      *
-     * @param toClient whether the peer is a client. There may be many clients, so their links share their memory limits
+     * @param toClient whether the peer is a client. There may be many clients, so all links to clients share the same
+     *     memory limits
      */
     public Link(LinkPool pool, boolean toClient) {
         this.pool = pool;
@@ -99,8 +100,8 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Returns the time by which the pending acknowledgement must be sent, in its own datagram if necessary. Returns
-     * {@link Long#MAX_VALUE} if no acknowledgement is pending.
+     * Returns the time by which the pending acknowledgement must be sent, even if it needs a datagram of its own.
+     * Returns {@link Long#MAX_VALUE} if no acknowledgement is pending.
      */
     public long acknowledgeNanos() {
         return receiver.acknowledgeNanos();
@@ -153,8 +154,8 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Marks the fragments in flight for retransmission. The peer has challenged this node, which shows that it does not
-     * accept this node's datagrams yet. So the peer has dropped those fragments.
+     * Marks the fragments in flight for retransmission. The peer has challenged this node, so the peer does not accept
+     * this node's datagrams yet and has dropped those fragments.
      */
     public void onChallenged() {
         sender.onDropped();

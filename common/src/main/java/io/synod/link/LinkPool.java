@@ -91,9 +91,9 @@ public final class LinkPool {
     }
 
     /**
-     * Reserves memory for a message that is being received. Messages from clients may use half of the memory. If a
-     * message must wait for an earlier message, its limit is only a quarter of the usual limit. This leaves room for
-     * the earlier messages, so that they always fit.
+     * Reserves memory for a message that is being received. Messages from clients may use half of the memory. For a
+     * message that must wait behind an earlier message, the memory limit is only a quarter as high. This leaves room
+     * for the earlier messages, so that they always fit.
      *
      * @param isNext whether the message is next in its link's order, so that it waits for no earlier message
      * @return whether there was room
@@ -140,7 +140,7 @@ public final class LinkPool {
         silent.forEach(LinkReceiver::dropHeld);
     }
 
-    /** How many bytes are set aside for messages that are incomplete, or wait for an incomplete message. */
+    /** How many bytes are set aside for incomplete messages, and for complete messages that wait behind one. */
     public long heldBytes() {
         return heldBytes;
     }

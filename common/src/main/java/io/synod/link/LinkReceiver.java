@@ -21,12 +21,10 @@ final class LinkReceiver {
     /** How long an acknowledgement may wait to be added to a datagram that goes to the peer anyway. */
     static final long ACKNOWLEDGE_NANOS_MAX = 20_000_000;
 
-    /**
-     * The bytes of bookkeeping that are added to the length of each stored message when the memory limit is checked.
-     */
+    /** The bytes of bookkeeping for each stored message. They count towards the memory limit. */
     private static final int OVERHEAD_BYTES = 128;
 
-    /** A message that is incomplete, or waits for an earlier message. */
+    /** An incomplete message, or a complete message that waits behind an earlier one. */
     private static final class Held {
         final long first;
         final long end;
@@ -58,7 +56,7 @@ final class LinkReceiver {
     private long next;
 
     /**
-     * One bit for each fragment number from {@link #next} on, which is set if that fragment has arrived. The bit set is
+     * One bit for each fragment number from {@link #next} on. A bit is 1 if its fragment has arrived. The whole set is
      * replaced when {@code next} advances.
      */
     private BitSet later = new BitSet(0);
@@ -151,7 +149,7 @@ final class LinkReceiver {
         return null;
     }
 
-    /** Stops waiting for fragments below {@code number}, and hands out the complete messages before the next gap. */
+    /** Stops waiting for fragments below {@code number}. Hands out the complete messages that precede the next gap. */
     private void moveTo(long number) {
         int step = (int) Math.min(number - next, LinkFragment.SPAN_MAX);
         next = number;
@@ -177,7 +175,7 @@ final class LinkReceiver {
         return message;
     }
 
-    /** Drops the messages that are incomplete or wait for an earlier message. */
+    /** Drops the incomplete messages, and the complete messages that wait behind an earlier one. */
     void dropHeld() {
         pool.counters.reassembliesDropped(held.size());
         while (!held.isEmpty()) {

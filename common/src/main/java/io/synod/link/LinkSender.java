@@ -307,14 +307,14 @@ final class LinkSender {
     }
 
     /**
-     * Returns whether a message that was queued at the given time may still be on its way, and the peer has answered
-     * lately (see {@link LinkState#carries}).
+     * Returns whether a message that was queued at the given time may still be on its way. The result is false if the
+     * peer has stopped acknowledging (see {@link LinkState#carries}).
      */
     boolean carries(long queuedNanos, long nowNanos) {
         return queue.hasAnyOf(queuedNanos) && !isStalled(nowNanos);
     }
 
-    /** Returns whether the peer has acknowledged nothing for some time although messages are queued for it. */
+    /** Returns whether messages are queued for the peer, but the peer has acknowledged nothing for some time. */
     boolean isStalled(long nowNanos) {
         return !queue.isEmpty() && nowNanos - progressNanos >= STALLED_NANOS + 4 * roundTrip.timeoutNanos();
     }

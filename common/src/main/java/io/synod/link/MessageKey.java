@@ -30,8 +30,7 @@ record MessageKey(MessageType type, Ballot ballot, long place, long detail) {
     private static final int NAMING_BYTES = 32;
 
     /**
-     * Returns the key of a message that links carry. Returns null for any other message, because such a message
-     * bypasses the link's queue.
+     * Returns a message's key; null if links do not carry this kind of message, which then bypasses the link's queue.
      */
     static @Nullable MessageKey of(Message message) {
         return switch (message) {

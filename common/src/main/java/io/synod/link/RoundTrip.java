@@ -18,8 +18,8 @@ final class RoundTrip {
     private static final long NANOS_PER_MICRO = 1_000;
 
     /**
-     * A timestamp that arrived longer ago than this is not echoed, because the two clocks may meanwhile have drifted
-     * apart by more than a short round trip.
+     * A timestamp is echoed only within this time of its arrival. After that, the two clocks may have drifted apart by
+     * more than a short round trip.
      */
     private static final long HELD_NANOS_MAX = 250_000_000;
 

@@ -28,7 +28,7 @@ final class SendQueue {
 
     private static final long LAG_NANOS = 1_000_000_000L;
 
-    /** The bytes of bookkeeping that are added to the length of each message when the queue's limit is checked. */
+    /** The bytes of bookkeeping for each message. They count towards the queue's limit. */
     private static final int OVERHEAD_BYTES = 256;
 
     /**
