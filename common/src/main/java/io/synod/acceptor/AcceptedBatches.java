@@ -50,7 +50,7 @@ final class AcceptedBatches {
 
     /**
      * @param instancesMax how far above the trim point an instance may be
-     * @param bytesMax how many bytes may be stored before instances above the highest one are refused
+     * @param bytesMax once this many bytes are stored, the acceptor refuses instances above the highest stored instance
      * @param trimPoint the initial trim point
      * @param store reads back the batches that are not in memory; null if all batches stay in memory
      * @param cachedBytesMax how many bytes of batches stay in memory if there is a store
@@ -75,8 +75,8 @@ final class AcceptedBatches {
     }
 
     /**
-     * Records that this acceptor votes only after {@code instance}. Room is counted from that instance, because the
-     * earlier instances are not stored here.
+     * Records that this acceptor votes only in instances above {@code instance}. Room is counted from that instance,
+     * because the earlier instances are not stored here.
      */
     void beginAfter(long instance) {
         floor = instance;
@@ -110,7 +110,7 @@ final class AcceptedBatches {
 
     /**
      * Returns whether {@link #get} may be called for an instance now. The result is false if the batch must be read
-     * from the store, and the read budget of this round of the event loop is used up. The node that wants the instance
+     * from the store but this round of the event loop has used up its read budget. The node that wants the instance
      * must then ask again.
      */
     boolean isAtHand(long instance) {
@@ -184,8 +184,8 @@ final class AcceptedBatches {
     }
 
     /**
-     * Returns the instance up to which the acceptor must trim to be at most half full. If the disk is low on space or
-     * nearly full, that is the highest instance.
+     * Returns the instance up to which the acceptor must trim in order to be at most half full. If the disk is low on
+     * space or nearly full, that is the highest instance.
      */
     long halfFullPoint() {
         if (diskNearlyFull || diskLow) {
@@ -279,7 +279,7 @@ final class AcceptedBatches {
 
     /**
      * Returns an {@link Accepted} whose batch is reduced to its envelopes, which are the entries without their values
-     * and keys. Returns the argument itself if that would save nothing.
+     * and keys. Returns the argument itself if the reduction would save nothing.
      */
     static Accepted envelopes(Accepted accepted) {
         Bytes envelopes = Envelopes.of(batchOf(accepted));

@@ -40,7 +40,7 @@ public final class AcceptedPages {
     private int stored;
     private long bytes;
 
-    /** Adds a batch that is only in the store. Nothing may have been added for the instance before. */
+    /** Adds a batch that is only in the store. The instance must not have a batch yet. */
     public void add(long instance, int batchBytes) {
         set(pageFor(instance), instance, batchBytes);
     }
@@ -163,7 +163,7 @@ public final class AcceptedPages {
         return highest;
     }
 
-    /** The highest instance in which anything was accepted, trimmed or not; 0 if nothing was. */
+    /** The highest instance in which a batch was accepted, even if that instance is now trimmed; 0 if there is none. */
     public long highest() {
         return highest;
     }

@@ -47,14 +47,14 @@ import org.jspecify.annotations.Nullable;
  * {@link io.synod.role.Durability}).
  *
  * <p>{@link LogFormation} decides whether the acceptor votes. {@link AcceptedBatches} holds the accepted batches, and
- * {@link PromisePages} reports them to proposers. {@link Registrations} knows which nodes are sent the votes.
+ * {@link PromisePages} reports them to proposers. {@link Registrations} knows which nodes get the votes.
  * {@link Trimming} drops the instances that learners hold.
  */
 public class Acceptor implements Role {
 
     /**
-     * How many bytes the answer to a resend request may have if it is sent over a link. A link paces what it sends, so
-     * the answer may be larger than the receiver's socket buffer.
+     * The byte limit for the answer to a resend request, if that answer travels over a link. A link paces what it
+     * sends, so the answer may be larger than the receiver's socket buffer.
      */
     private static final int PACED_REPLY_BYTES = 1 << 20;
 
@@ -234,7 +234,7 @@ public class Acceptor implements Role {
         return isOlder ? known.previousStart() : known.number() > 1 ? known.start() : 1;
     }
 
-    /** Whether the members that decide an instance include this acceptor's store (rule M6). */
+    /** Whether the membership that decides an instance names this acceptor's store (rule M6). */
     private boolean votesIn(long instance) {
         Memberships known = memberships;
         return known == null || known.number() == 0
@@ -348,8 +348,8 @@ public class Acceptor implements Role {
         }
         Accepted old = accepted.get(instance);
         if (old != null && old.ballot().equals(ballot)) {
-            // The answer to a repeated accept goes only to the proposer. Learners were sent the vote the first time,
-            // and ask for it again if it was lost.
+            // The answer to a repeated accept goes only to the proposer. The vote went to the learners the first time,
+            // and a learner that missed the vote asks for it again.
             if (AcceptedBatches.batchOf(old).equals(accept.value())) {
                 effects.send(proposer, AcceptedBatches.vote(old));
             } else {
@@ -503,9 +503,7 @@ public class Acceptor implements Role {
 
     // Voting status
 
-    /**
-     * Forms the log if that has become possible, and announces a change of status to the service and to other nodes.
-     */
+    /** Forms the log if that has become possible. If the status has changed, tells the service and the other nodes. */
     private void afterFormation(long nowNanos, Effects effects) {
         if (formation.status() == Status.FORMING && !formation.isLogKnown()
                 && rules.completesForming(formation.agreed(), formation.others())) {
@@ -569,8 +567,8 @@ public class Acceptor implements Role {
     /**
      * Records whether the service finds the disk nearly full.
      *
-     * @param nearlyFull if true, the acceptor refuses new instances as it does when it is overloaded, until this method
-     *     is called with false
+     * @param nearlyFull if true, the acceptor refuses new instances until this method is called with false. The
+     *     refusals are the same as under overload
      */
     public void diskNearlyFull(boolean nearlyFull) {
         accepted.diskNearlyFull(nearlyFull);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param logId the log that was formed, or {@link LogId#UNKNOWN}
  * @param promised the highest ballot of any promise or accepted batch
  * @param trimPoint the trim point, 0 for none
- * @param accepted the accepted batches above the trim point that are in memory, by rising instance
+ * @param accepted the accepted batches that are in memory, by rising instance; all lie above the trim point
  * @param rejoins whether the acceptor was told to rejoin, and is not a member yet
  * @param watermark an instance up to which all instances are decided, 0 for none; the true watermark may be higher
  * @param memberships who belongs to the cluster; null before a log was formed, and in a store of format 1

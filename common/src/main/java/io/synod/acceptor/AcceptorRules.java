@@ -26,8 +26,8 @@ class AcceptorRules {
     }
 
     /**
-     * Returns whether a store is a member, and so may promise and answer reads. The memberships must name the storage
-     * id {@code own}. Another store under the same acceptor id does not count (rule M6).
+     * Returns whether an acceptor is a member, and so may promise and answer reads. The memberships must name the
+     * acceptor's storage id {@code own}. Another store under the same acceptor id does not count (rule M6).
      */
     boolean isMember(Memberships memberships, int acceptor, StorageId own) {
         return memberships.names(acceptor, own);
@@ -39,9 +39,9 @@ class AcceptorRules {
     }
 
     /**
-     * Returns the initial trim point of an acceptor, which is the last instance that its log took over from a former
-     * log. The trim point is not raised to just below {@code first}, because learners may still lack the instances that
-     * were decided before this acceptor joined (rule M8).
+     * Returns an acceptor's initial trim point: the last instance that the acceptor's log took over from a former log.
+     * The trim point is not raised to just below {@code first}, because learners may still lack the instances that were
+     * decided before this acceptor joined (rule M8).
      *
      * @param takenOver the last instance that was taken over, 0 for none
      * @param first the first instance that the acceptor votes in
@@ -59,9 +59,9 @@ class AcceptorRules {
     }
 
     /**
-     * Returns the last instance that a promise page covers. A page may cover only the instances that were examined for
-     * it. If a page covers an instance and has no entry for it, the proposer concludes that this acceptor accepted
-     * nothing there (rule S4).
+     * Returns the last instance that a promise page covers. A page may cover only the instances that the acceptor
+     * examined while building the page. If a covered instance has no entry in the page, the proposer concludes that
+     * this acceptor accepted nothing there (rule S4).
      */
     long coveredThrough(long collectedThrough, long highestAccepted) {
         return collectedThrough >= highestAccepted ? PromisePage.NOTHING_ABOVE : collectedThrough;
@@ -84,9 +84,9 @@ class AcceptorRules {
     }
 
     /**
-     * Returns how many learners must hold an instance before it is trimmed, if former members decided that instance.
-     * The acceptor does not wait for silent learners, because the next change of members cannot begin until this trim
-     * is done. The result is never below the smaller trim quorum {@code min} (rules S9, M22).
+     * Returns the trim quorum for an instance that former members decided. That many learners must hold the instance
+     * before it is trimmed. The acceptor does not wait for silent learners, because the next change of members cannot
+     * begin until this trim is done. The result is never below the smaller trim quorum {@code min} (rules S9, M22).
      *
      * @param heard how many learners were heard within the duration of a registration's lease
      */

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param trimQuorum how many configured learners must hold an instance durably before it may be trimmed; 0 only if
  *     there are no learners, and then nothing is ever trimmed
  * @param trimMin the smaller trim quorum, which is enough if the acceptor is nearly full or members have changed
- * @param heartbeatIntervalNanos how often the acceptor sends beacons, and repeats its requests to form the log
+ * @param heartbeatIntervalNanos how often the acceptor sends beacons, and how often it repeats its requests to form the
+ *     log
  * @param leaseNanos how long a learner stays registered unless it renews its registration
  * @param clientsMax how many clients may be registered at a time; configured learners are not counted
  * @param datagramBytesMax the size of the largest datagram, header included; each page of a promise is cut to this size

@@ -7,12 +7,14 @@ package io.synod.acceptor;
  * @param accepts batches accepted; a repeated accept is not counted again
  * @param preemptions prepares and accepts answered with Preempted
  * @param repeats resend requests answered
- * @param refusals accepts refused because the store had no room, or too many writes were waiting for a slow commit
+ * @param refusals accepts refused because the store had no room, or because too many writes were waiting for a slow
+ *     commit
  * @param conflicts accepts dropped because the instance already had another batch at the same ballot (rule S5)
- * @param misdirected messages dropped because they name another sender, or because their sender may not send them
+ * @param misdirected messages dropped because their ballot is not the sender's own, or because the sender may not send
+ *     them
  * @param foreign messages dropped because they belong to another log
- * @param notVoting messages that need a voting acceptor, and arrived while this acceptor did not vote
- * @param unregistered registrations of clients dropped because the table of clients is full
+ * @param notVoting messages that arrived while this acceptor did not vote, and that only a voting acceptor handles
+ * @param unregistered client registrations dropped because the table of clients is full
  */
 public record AcceptorStats(
         long promises,

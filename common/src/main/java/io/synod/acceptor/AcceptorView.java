@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  * @param storedInstances how many instances it stores
  * @param storedBytes how many bytes the stored instances take
  * @param used how full the acceptor is, as a share of its storage limits; at 1 or more it refuses new instances
- * @param diskNearlyFull whether it refuses new instances since its disk is nearly full
+ * @param diskNearlyFull whether it refuses new instances because its disk is nearly full
  * @param rejoin its progress in becoming a member
- * @param removed a text that says that the acceptor's store was removed from the members; null if the store is a
- *     member, or never was a member
+ * @param removed a text that reports the removal of the acceptor's store; null if the store is still in the membership,
+ *     or was never in it
  * @param registered the registered learners and clients
  * @param counters its event counters
  */
@@ -67,7 +67,7 @@ public record AcceptorView(
      * A registered learner or client.
      *
      * @param node its node
-     * @param values whether it is sent batches, or only votes
+     * @param values whether it gets batches, or only votes
      */
     public record Registered(String node, boolean values) {}
 

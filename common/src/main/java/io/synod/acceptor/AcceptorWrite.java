@@ -31,7 +31,7 @@ public sealed interface AcceptorWrite extends Write {
     record BatchAccepted(long instance, Ballot ballot, Bytes batch) implements AcceptorWrite {}
 
     /**
-     * Records the first storage id that was heard from another acceptor. It is never replaced.
+     * Records the first storage id that was heard from another acceptor. That id is never replaced.
      *
      * @param acceptorId the other acceptor
      * @param storageId its storage id
@@ -53,8 +53,8 @@ public sealed interface AcceptorWrite extends Write {
     record MembershipsKnown(Memberships memberships) implements AcceptorWrite {}
 
     /**
-     * All instances up to the watermark are known to be decided. This is written only along with other writes, so the
-     * stored watermark may lag behind.
+     * All instances up to the watermark are known to be decided. This record is written only along with other writes,
+     * so the stored watermark may lag behind.
      *
      * @param watermark the new watermark, which is above the previously written watermark
      */

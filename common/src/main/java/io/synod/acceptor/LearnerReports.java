@@ -49,8 +49,8 @@ final class LearnerReports {
 
     /**
      * Records a learner's report. A report with a new storage id replaces all that the learner reported under its old
-     * storage id. While a learner runs, the generation of its storage id only rises. So a report from the same
-     * incarnation with a lower generation has arrived late, and is ignored.
+     * storage id. While a learner runs, the generation of its storage id only rises. So if the same incarnation reports
+     * a lower generation, that report has arrived late and is ignored.
      */
     void report(int learner, long incarnation, StorageId storageId, long durableThrough) {
         if (incarnations[learner] == incarnation && storageId.generation() < storageIds[learner].generation()) {
@@ -117,7 +117,7 @@ final class LearnerReports {
     }
 
     /**
-     * The ids of the learners that do not hold the log up to {@code instance}, by rising id. A learner may not have
+     * The ids of the learners that do not hold the log up to {@code instance}, by rising id. A learner might not have
      * reported yet, because the learner or this acceptor has just started. Such a learner is listed only after it has
      * been silent for {@code silentNanosMin}.
      */

@@ -21,17 +21,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether an acceptor votes (rule S10). A log is formed once, by all acceptors together, and each acceptor
- * notes the storage ids of the others. An acceptor that has lost its store finds out about the loss because another
- * acceptor still knows it by the old storage id.
+ * notes the storage ids of the others. If an acceptor loses its store, another acceptor still has the old storage id,
+ * and reveals the loss by replying with that id.
  *
  * <table>
  * <caption>Status</caption>
  * <tr><th>from</th><th>to</th><th>when</th></tr>
  * <tr><td>(start)</td><td>VOTING</td><td>the store remembers a formed log</td></tr>
- * <tr><td>(start)</td><td>OUT</td><td>the store belongs to a former log, which the configured log continues</td></tr>
+ * <tr><td>(start)</td><td>OUT</td><td>the store belongs to a log that has ended: the configuration says that a new log
+ *     continues it</td></tr>
  * <tr><td>(start)</td><td>FORMING</td><td>otherwise</td></tr>
  * <tr><td>FORMING</td><td>VOTING</td><td>every other acceptor has noted this acceptor's storage id and would form the
- *     same log. An acceptor's reply counts only if it comes from the store that this acceptor noted for it</td></tr>
+ *     same log. A reply counts only if it carries the storage id that this acceptor noted for the sender</td></tr>
  * <tr><td>FORMING</td><td>OUT</td><td>another acceptor knows this acceptor by a different storage id, or names a
  *     different log</td></tr>
  * <tr><td>VOTING</td><td>OUT</td><td>a majority of the learners have delivered instances of another log, and no
@@ -39,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>VOTING</td><td>OUT</td><td>neither of the newest two memberships includes the acceptor's store</td></tr>
  * <tr><td>FORMING, VOTING, REJOINING</td><td>OUT</td><td>the store failed</td></tr>
  * <tr><td>(start), OUT</td><td>REJOINING</td><td>the acceptor has lost its store, and was told to rejoin</td></tr>
- * <tr><td>FORMING, OUT, REJOINING</td><td>VOTING</td><td>the acceptor has voted in no log, and the members include its
- *     store</td></tr>
+ * <tr><td>FORMING, OUT, REJOINING</td><td>VOTING</td><td>the acceptor has voted in no log, and one of the newest two
+ *     memberships names its store</td></tr>
  * </table>
  *
  * Apart from these transitions, only a restart ends OUT. No transition leads back to FORMING. A noted storage id is
@@ -53,7 +54,9 @@ final class LogFormation {
     private static final class Peer {
         /** The first storage id that was heard from the peer. */
         StorageId noted = StorageId.UNKNOWN;
-        /** The peer's new storage id, if it came back with another store. Replies from that store do not count. */
+        /**
+         * The peer's new storage id, if the peer came back with another store. Replies from that store do not count.
+         */
         StorageId changed = StorageId.UNKNOWN;
         /** Whether the peer has noted this acceptor's storage id. */
         boolean answered;
@@ -79,8 +82,8 @@ final class LogFormation {
     private Status status = Status.FORMING;
     private LogId logId = LogId.UNKNOWN;
     /**
-     * The log whose instances a learner says it has delivered. It is recorded only while this acceptor is still forming
-     * a log.
+     * The log from which a learner claims to have delivered instances. This field is set only while the status is
+     * FORMING.
      */
     private LogId deliveredLog = LogId.UNKNOWN;
     private String deliveredBy = "";
@@ -118,8 +121,8 @@ final class LogFormation {
         peers[id].noted = own;
         LogId remembered = recovered.logId();
         if (continuation != null && continuation.ends(remembered)) {
-            // This happens when a destroyed acceptor is restored from a copy. The acceptor names no log, because
-            // learners would take the ended log for the log of the other acceptors.
+            // This happens when a destroyed acceptor is restored from a copy. The acceptor names no log. Otherwise
+            // learners would believe that the other acceptors belong to the ended log too.
             storageFailed = true;
             stayOut("its store is of log " + remembered + ", which ended at instance " + continuation.lastOf(remembered)
                     + ": another log continues it");
@@ -157,9 +160,9 @@ final class LogFormation {
 
     /**
      * Sends a {@link Form} to each other acceptor that does not agree on the log yet. {@code nodes} has the nodes of
-     * all acceptors, by id. An acceptor that lost its store keeps sending until it is told the memberships. The
-     * memberships may already include the acceptor's new store. But the acceptor relies on that only when another
-     * acceptor says so.
+     * all acceptors, by id. If this acceptor has lost its store, it keeps sending until it receives the memberships.
+     * The memberships may already name the new store, but this acceptor must hear that from another acceptor before
+     * relying on it.
      */
     void ask(List<NodeId> nodes, Effects effects) {
         if (status != Status.FORMING && !(isReplaceable() && told == null)) {
@@ -173,7 +176,7 @@ final class LogFormation {
         }
     }
 
-    /** Notes the storage id of another acceptor and answers it, whatever the status of this acceptor is. */
+    /** Notes the storage id of another acceptor and sends a reply, whatever the status of this acceptor is. */
     void onForm(int acceptorId, NodeId node, Form form, Effects effects) {
         note(acceptorId, form.storageId(), effects);
         effects.send(node, new FormReply(peers[acceptorId].noted, own, logToName()));
@@ -334,8 +337,8 @@ final class LogFormation {
     }
 
     /**
-     * Checks whether the newest membership has removed this acceptor's store. A removed store still serves the
-     * instances that it helped to decide, until the next change of members. No later membership names the store again
+     * Checks whether the newest membership has removed this acceptor's store. Until the next change of members, a
+     * removed store still serves the instances that it helped to decide. No later membership names the store again
      * (rule M10).
      */
     private void leaveUnlessNamed(Memberships memberships) {
@@ -350,8 +353,8 @@ final class LogFormation {
     }
 
     /**
-     * Returns a text that says that the store was removed from the members; null if the store is a member, or never was
-     * a member.
+     * Returns a text that reports the removal of this acceptor's store; null if the store is still in the membership,
+     * or was never in it.
      */
     @Nullable
     String removed() {
@@ -401,8 +404,8 @@ final class LogFormation {
     }
 
     /**
-     * Starts rejoining. The acceptor's beacons then carry the status REJOINING, which asks the leader to replace the
-     * lost store with the new store by a change of members. A second call changes nothing.
+     * Starts rejoining. The acceptor's beacons then carry the status REJOINING, which asks the leader for a change of
+     * members that replaces the lost store with the new store. A second call changes nothing.
      *
      * @return the reason why the acceptor cannot rejoin; null if it rejoins
      */

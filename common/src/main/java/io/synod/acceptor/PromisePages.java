@@ -11,7 +11,7 @@ import io.synod.role.Effects;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers a prepare with the accepted batches, in a bounded number of pages that each fit a datagram. */
+/** Answers a prepare. The answer reports the accepted batches in a bounded number of pages that each fit a datagram. */
 final class PromisePages {
 
     private final AcceptorSettings settings;

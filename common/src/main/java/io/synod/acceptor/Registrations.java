@@ -15,7 +15,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the registrations of learners and clients until their leases end, and derives from them which nodes are sent
+ * Holds the registrations of learners and clients until their leases end. The registrations determine which nodes get
  * votes and beacons.
  */
 final class Registrations {
@@ -34,8 +34,8 @@ final class Registrations {
             long leaseEndNanos) {}
 
     /**
-     * A node that is sent each {@link Accepted}. It gets the whole batch, the batch without its values (the envelopes),
-     * or only the vote.
+     * A recipient of every {@link Accepted}. The recipient gets the whole batch, the batch without its values (the
+     * envelopes), or only the vote.
      */
     private record Recipient(NodeId node, boolean batches, boolean envelopes) {}
 
@@ -49,7 +49,7 @@ final class Registrations {
 
     /**
      * @param clientsMax how many clients are registered at most
-     * @param always the nodes that are sent beacons, registered or not
+     * @param always the nodes that always get beacons, whether or not they are registered
      */
     Registrations(int clientsMax, List<NodeId> always) {
         this.clientsMax = clientsMax;
@@ -57,7 +57,7 @@ final class Registrations {
         forBeacons = List.copyOf(new LinkedHashSet<>(always));
     }
 
-    /** Replaces the nodes that are sent beacons even if they are not registered. */
+    /** Sets the list of nodes that always get beacons, whether or not they are registered. */
     void useAlways(List<NodeId> nodes) {
         always = nodes;
         relist();
@@ -106,7 +106,8 @@ final class Registrations {
 
     /**
      * Sends an {@link Accepted} to each node once. Clients come first, because they are waiting for the outcome of
-     * their values. The learners come next. The proposer comes last, unless its node was already served as a learner.
+     * their values. The learners come next. The proposer comes last, unless its node already got the message as a
+     * learner.
      */
     void send(Accepted whole, NodeId proposerNode, Effects effects) {
         if (!proposerNode.equals(proposer)) {

@@ -11,8 +11,8 @@ public enum RejoinRemedy {
     /** Stop the acceptor, empty its directory, start it again, and then tell it to rejoin. */
     EMPTY_AND_REJOIN,
     /**
-     * Recover the cluster with {@code synod recover}. The phase-2 quorum consists of all acceptors, so no change of
-     * members can be decided to replace the lost store.
+     * Recover the cluster with {@code synod recover}. The phase-2 quorum consists of all acceptors, so the cluster
+     * cannot decide the change of members that would replace the lost store.
      */
     NEW_CLUSTER
 }

@@ -10,7 +10,7 @@ package io.synod.acceptor;
  */
 public record RejoinView(Stage stage, RejoinRemedy remedy, long missing, long last) {
 
-    /** The steps by which a new store becomes a member. */
+    /** The steps by which an acceptor with a new store becomes a member. */
     public enum Stage {
         /** The acceptor is a full member, or was not told to rejoin. */
         NONE,

@@ -11,13 +11,13 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a proposer campaigns for leadership and when it steps down. It uses the beacons of acceptors and the
- * heartbeats of leaders. These are only hints, and safety does not depend on them.
+ * Decides when a proposer campaigns for leadership and when it steps down. This class uses the beacons of acceptors and
+ * the heartbeats of leaders. These are only hints, and safety does not depend on them.
  *
- * <p>A proposer campaigns, after a random wait, once a phase-1 quorum of voting acceptors has not heard a leader for
- * the leader timeout. If an acceptor's promise rises during that wait, another proposer is campaigning, and this
- * proposer gives that rival one leader timeout to finish. Each preemption doubles the range of the random wait, up to a
- * limit, so that competing proposers settle on one leader (rule L1).
+ * <p>Once a phase-1 quorum of voting acceptors has heard no leader for one leader timeout, a proposer waits for a
+ * random time and then campaigns. If an acceptor's promise rises during that wait, another proposer is campaigning, and
+ * this proposer gives that rival one leader timeout to finish. Each preemption doubles the range of the random wait, up
+ * to a limit, so that competing proposers settle on one leader (rule L1).
  */
 final class Election {
 
@@ -74,8 +74,8 @@ final class Election {
     }
 
     /**
-     * Returns the storage id of an acceptor, whether or not it is a member. The id is unknown if the acceptor was not
-     * heard within the leader timeout.
+     * Returns the storage id of an acceptor, whether or not the acceptor is a member. The id is unknown if the acceptor
+     * was not heard within the leader timeout.
      */
     StorageId storeOf(int acceptor, long nowNanos) {
         Received received = newest[acceptor];
@@ -145,7 +145,7 @@ final class Election {
             return false;
         }
         if (campaignNanos == Time.NO_DEADLINE) {
-            // The only proposer has nobody to compete with.
+            // A cluster's only proposer has nobody to compete with.
             long jitterNanos = settings.layout().proposerIds().count() == 1 ? 0 : random.nextLong(timeoutNanos / 3 + 1);
             long earliest = backoffNanos == Time.NEVER ? nowNanos : Math.max(nowNanos, backoffNanos);
             campaignNanos = earliest + jitterNanos;
@@ -206,8 +206,8 @@ final class Election {
 
     /**
      * Returns whether the leader with the ballot {@code own} is still supported. An acceptor supports the leader while
-     * its beacons say that it has recently heard this leader. The result is true if a phase-2 quorum supported the
-     * leader at some time within the last leader timeout.
+     * the acceptor's beacons report that this leader was heard recently. The result is true if a phase-2 quorum
+     * supported the leader at some time within the last leader timeout.
      *
      * <p>A leader without such a quorum can decide nothing. While the leader has such a quorum, every phase-1 quorum
      * contains an acceptor that hears the leader. So no other proposer finds a reason to campaign.

@@ -8,9 +8,9 @@ import io.synod.protocol.message.Repropose;
 import io.synod.role.Effects;
 
 /**
- * Helps learners that cannot see the decision of an instance from before the last change of members. It proposes such
- * instances again to the acceptors of the previous membership. This is needed until all instances of that membership
- * are trimmed.
+ * Helps learners that cannot see a decision that was made before the last change of members. This class proposes the
+ * decided instance again, to the acceptors of the previous membership. This is needed until all instances of that
+ * membership are trimmed.
  */
 final class FormerMembers {
 
@@ -47,8 +47,8 @@ final class FormerMembers {
     }
 
     /**
-     * Handles a page that the proposer has not checked. A trim point of this log holds at any ballot (rule S4), but the
-     * trim point of another log says nothing about these instances.
+     * Handles a promise page that the proposer has not checked. If the page belongs to this log, its trim point counts,
+     * whatever the page's ballot is (rule S4). The trim point of another log says nothing about these instances.
      */
     void onPage(PhaseOne leadership, int acceptor, PromisePage page, long nowNanos) {
         if (!leadership.hasTrimPointOfLog(page)) {

@@ -205,8 +205,8 @@ final class Leadership {
 
     /**
      * Records the highest instance that an acceptor has accepted, so that the leader fills the log with no-ops up to
-     * that instance. An earlier leader may have proposed there, although no promise to this leader reported it
-     * (rule M14).
+     * that instance. An earlier leader may have proposed there, although no promise to this leader reported that
+     * proposal (rule M14).
      */
     void onAcceptedThrough(long instance) {
         if (instance < ProtocolLimits.INSTANCE_MAX) {

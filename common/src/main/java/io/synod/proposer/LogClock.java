@@ -20,8 +20,8 @@ final class LogClock {
     private static final long READING_NANOS = 2_000_000_000L;
 
     /**
-     * For this long after an acceptor's clock reading, further readings are ignored if they put that acceptor's clock
-     * further behind. A delay in the network can make a correct clock seem to be behind.
+     * For this long after taking a reading from an acceptor, the proposer ignores any reading that shows this
+     * acceptor's clock to be further behind. A delay in the network can make a correct clock seem to be behind.
      */
     private static final long HIGHEST_NANOS = 500_000_000L;
 

@@ -37,7 +37,7 @@ final class MemberChecks {
      */
     @Nullable
     RefusedException refusal(MembershipChange change, Membership present, Membership next, long nowNanos) {
-        // Each check also probes the nodes that it needs. So all checks run before any refusal is returned, and all
+        // Each check also probes the nodes that it needs. Run all checks before returning any refusal, so that all
         // nodes are probed at the same time.
         List<@Nullable RefusedException> refusals = new ArrayList<>();
         for (Place place : change.put()) {
@@ -60,8 +60,8 @@ final class MemberChecks {
     private @Nullable RefusedException ofPlace(Place place, Membership next, long nowNanos) {
         NodeId node = place.node();
         if (node.equals(self)) {
-            // The only proposer cannot simply restart at another address: no leader would be left to tell the other
-            // nodes of the move.
+            // A cluster's only proposer cannot simply restart at another address: no leader would be left to tell the
+            // other nodes of the move.
             return new RefusedException(node + " leads, so it still runs at its old address: "
                     + (next.proposers().size() == 1 ? "add another proposer, then " : "")
                     + "stop it there, and start it at the new address first");

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param start the first instance that these members decide
  * @param leads whether this proposer leads; only the leader can be asked to change the members
  * @param leaderId the id of the leader as far as this proposer knows, or -1
- * @param waitsFor what must still happen before the newest change is complete; null if that change is complete. Until
- *     then, no other change can be made, and the leaving nodes must keep running
+ * @param waitsFor what must still happen before the newest change is complete; null if that change is complete. While
+ *     it is incomplete, no other change can be made, and the leaving nodes must keep running
  * @param leaving the nodes that the newest change removed
  */
 public record MembersView(

@@ -83,8 +83,8 @@ final class MembershipChanges {
     /**
      * Checks a change, and returns the membership that results from it.
      *
-     * @param promised maps an acceptor's id to the latest storage id that the promises to this leader name for that
-     *     acceptor
+     * @param promised maps an acceptor's id to that acceptor's latest storage id, according to the promises that this
+     *     leader received
      * @throws MembershipChange.RefusedException if the change cannot be proposed now
      */
     Membership check(MembershipChange change, MembersView view, IntFunction<StorageId> promised, long nowNanos)
@@ -111,7 +111,7 @@ final class MembershipChanges {
             throw refusal;
         }
         for (Member acceptor : view.members().acceptors()) {
-            // Check the acceptors that leave too. Their votes still count in the instances before the change, until
+            // Also check the acceptors that leave. Their votes still count in the instances before the change, until
             // those instances are trimmed.
             if (!election.isSilent(acceptor.id(), nowNanos)) {
                 requireNoEarlierRejoin(acceptor);

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class PhaseOne {
 
     /**
-     * Returns the page with its list of storage ids adjusted to the acceptors of a membership. The list may not match
-     * at first, because the page's sender may be configured with a different number of acceptors.
+     * Adjusts a page's list of storage ids to match the acceptors of a membership, and returns the resulting page. The
+     * original list might not match, because the page's sender may be configured with a different number of acceptors.
      */
     static PromisePage ofMembers(PromisePage page, Membership members) {
         int acceptors = members.layout().acceptors();
@@ -141,8 +141,8 @@ final class PhaseOne {
     }
 
     /**
-     * Handles a page that has passed {@link #isPlausible}. Returns whether the page belongs to this ballot and log, and
-     * comes from the acceptor's newest store.
+     * Handles a page that has passed {@link #isPlausible}. Returns true if the page both belongs to this ballot and log
+     * and comes from the acceptor's newest store.
      */
     boolean onPage(int acceptor, PromisePage page, long nowNanos) {
         if (!page.ballot().equals(ballot) || !page.logId().equals(logId)
@@ -154,8 +154,8 @@ final class PhaseOne {
             // A quorum has already covered all instances, so a later page changes nothing.
             return true;
         }
-        // A page that begins above the next uncovered instance would leave a hole. It is ignored, and the missing page
-        // is requested again.
+        // A page that begins above the next uncovered instance would leave a hole. Such a page is ignored, and the
+        // missing page is requested again.
         if (page.from() <= Math.max(coverage[acceptor], floor) + 1 && page.through() > coverage[acceptor]) {
             merge(page.entries());
             if (page.from() == askedFrom[acceptor]) {
@@ -180,7 +180,7 @@ final class PhaseOne {
         }
     }
 
-    /** Returns whether a page belongs to this log, and names a trim point that a correct acceptor can have. */
+    /** Returns whether a page both belongs to this log and names a trim point that a correct acceptor can have. */
     boolean hasTrimPointOfLog(PromisePage page) {
         return page.logId().equals(logId) && page.trimPoint() < ProtocolLimits.INSTANCE_MAX;
     }
@@ -250,7 +250,7 @@ final class PhaseOne {
     }
 
     /**
-     * Returns the storage id with the highest generation that any page has named for an acceptor;
+     * Of the storage ids that pages have named for an acceptor, returns the id with the highest generation;
      * {@link StorageId#UNKNOWN} if no page has named one.
      */
     StorageId latestStoreOf(int acceptor) {

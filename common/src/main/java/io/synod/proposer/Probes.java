@@ -11,9 +11,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether nodes run at the addresses that a change of members names, and how much of the log learners hold
- * (rules M9, M22). An ordinary message does not prove at which address its sender runs. So this class sends a
- * <i>probe</i> with a random token to each address. Only the node at that address can return the token.
+ * Finds out two things for a change of members (rules M9, M22): whether nodes run at the addresses given in the change,
+ * and how much of the log each learner holds. An ordinary message does not prove at which address its sender runs. So
+ * this class sends a <i>probe</i> with a random token to each address. Only the node at that address can return the
+ * token.
  *
  * <p>{@link #isAt} and {@link #reportOf} answer from recent responses, and also schedule a probe of the node for the
  * next round of the event loop. So the first call finds no response yet, and the caller must keep asking for a while.

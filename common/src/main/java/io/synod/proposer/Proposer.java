@@ -167,8 +167,9 @@ public class Proposer implements Role {
     }
 
     /**
-     * Switches to the membership that decides the next instance, once all earlier instances are decided (rules M1, M2).
-     * If this proposer was leading, it runs phase 1 among the new members at once, in order to become their leader too.
+     * Switches to the membership that decides the next instance. The switch happens once all earlier instances are
+     * decided (rules M1, M2). If this proposer was leading, it runs phase 1 among the new members at once, in order to
+     * become their leader too.
      */
     private void followMembers(long nowNanos, Effects out) {
         Memberships all = memberships;
@@ -509,12 +510,12 @@ public class Proposer implements Role {
     }
 
     /**
-     * Proposes a change of members (rule M9). The new members take over {@code distance} instances after the instance
-     * in which the change is decided.
+     * Proposes a change of members (rule M9). The change takes effect {@code distance} instances after the instance in
+     * which it is decided.
      *
      * @param distance {@link Memberships#ALPHA}, or less in tests
-     * @return the number of the proposed membership. Another change may be decided under that number instead. The
-     *     caller can tell which change was decided once {@link #members} shows this number or a higher number
+     * @return the number of the proposed membership. Another change may be decided under that number instead. Once
+     *     {@link #members} shows this number or a higher number, the caller can tell which change was decided
      * @throws MembershipChange.RefusedException if the change cannot be proposed now; the members then stay as they
      *     are. The call probes the nodes that the change needs, so after a temporary refusal the caller should try
      *     again a round trip later
@@ -544,7 +545,8 @@ public class Proposer implements Role {
     }
 
     /**
-     * Returns the members and the progress of a change. Call this on the loop's thread; any thread may read the result.
+     * Returns the cluster's members, and how far a change of members has come. Call this on the loop's thread; any
+     * thread may read the result.
      */
     public MembersView members(long nowNanos) {
         Memberships all = memberships;

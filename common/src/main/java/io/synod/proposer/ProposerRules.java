@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 class ProposerRules {
 
     /**
-     * Returns whether a value that a promise reports replaces the value reported earlier for the same instance. The
-     * value with the higher ballot wins (rule S4).
+     * Returns whether a newly reported value replaces the value that a promise reported earlier for the same instance.
+     * The value with the higher ballot wins (rule S4).
      */
     boolean supersedes(Ballot reported, Ballot known) {
         return reported.isAbove(known);
@@ -33,16 +33,17 @@ class ProposerRules {
     }
 
     /**
-     * Returns whether an acceptor's promise no longer counts because the acceptor's store has been replaced. The
-     * promise came from the store {@code own}, and another acceptor's promise says that the store is {@code named}. The
-     * two differ after an earlier version of Synod has replaced the store in a rejoin (rule S10).
+     * Returns whether an acceptor's promise no longer counts because the acceptor's store has been replaced.
+     * {@code own} is the storage id in this acceptor's promise. {@code named} is the storage id that another promise
+     * lists for this acceptor. The two ids differ after an earlier version of Synod has replaced the store in a rejoin
+     * (rule S10).
      */
     boolean contradicts(StorageId named, StorageId own) {
         return named.isKnown() && named.generation() >= own.generation() && !named.equals(own);
     }
 
     /**
-     * Returns whether a promise counts. It counts only if the present members include the promising store (rule M5).
+     * Returns whether a promise counts. It counts only if the present membership names the promising store (rule M5).
      */
     boolean isOfMember(Membership members, int acceptor, StorageId store) {
         return members.names(acceptor, store);

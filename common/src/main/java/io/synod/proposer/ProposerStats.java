@@ -6,7 +6,7 @@ package io.synod.proposer;
  * @param instancesDecided instances decided while this proposer led
  * @param valuesProposed clients' values proposed
  * @param retransmissions accepts repeated
- * @param rejections submits and forwards refused
+ * @param rejections refused submits, whether they came directly or through another proposer
  * @param forwarded submits forwarded to the leader
  * @param refusedNotVoting accepts refused by acceptors that do not vote
  * @param refusedStorageFull accepts refused by acceptors without room

@@ -69,7 +69,7 @@ public record ProposerView(
      * @param logId the log it belongs to, or unknown
      * @param trimPoint its trim point
      * @param silentMillis how long ago its newest beacon arrived, in milliseconds; -1 if no beacon has arrived
-     * @param roundTripMicros the smoothed round trip of its accepts, in microseconds; 0 if not measured
+     * @param roundTripMicros the smoothed round trip of the accepts sent to it, in microseconds; 0 if not measured
      * @param retryMicros how long the proposer now waits for the acceptor's answer before repeating an accept, in
      *     microseconds
      * @param full whether the acceptor said that its store is full, and has neither accepted nor trimmed anything

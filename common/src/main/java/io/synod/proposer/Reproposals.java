@@ -13,11 +13,11 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes decided instances again for a learner that cannot see their decision. That happens when the acceptors can no
- * longer show a phase-2 quorum of votes at one ballot. The leader runs phase 1 for these instances at its present
- * ballot, which is allowed because a promise covers all instances. It then proposes the reported values, one bounded
- * range at a time. An instance is done when a phase-2 quorum has accepted it at this ballot, because every learner can
- * then see the decision. A learner repeats its request until it has seen the decisions.
+ * Proposes decided instances again for a learner that cannot see their decision. A learner cannot see a decision when
+ * the acceptors can no longer show a phase-2 quorum of votes at one ballot. The leader runs phase 1 for these instances
+ * at its present ballot, which is allowed because a promise covers all instances. It then proposes the reported values,
+ * one bounded range at a time. An instance is done when a phase-2 quorum has accepted it at this ballot, because every
+ * learner can then see the decision. A learner repeats its request until it has seen the decisions.
  *
  * <p>The leader may already have proposed in an instance at its present ballot. In such an instance, it proposes a
  * reported value only if the value was accepted at that same ballot. A page that reports another ballot may have been
@@ -79,7 +79,8 @@ final class Reproposals {
     }
 
     /**
-     * Starts serving a learner's request. Only its first {@link #REQUEST_INSTANCES_MAX} instances are proposed again.
+     * Starts serving a learner's request. Only the request's first {@link #REQUEST_INSTANCES_MAX} instances are
+     * proposed again.
      */
     void begin(PhaseOne leadership, long first, long wantedLast, long nowNanos) {
         long requestLast = Math.min(wantedLast, first + REQUEST_INSTANCES_MAX - 1);
@@ -131,7 +132,7 @@ final class Reproposals {
     }
 
     /**
-     * Proposes the values that promise pages have reported, and repeats the accepts that have no quorum yet.
+     * Proposes the values that phase 1 has reported, and repeats the accepts that have no quorum yet.
      *
      * @param firstOwn the first instance in which the leader has proposed since it was elected
      * @param members tells whether an acceptor votes in this log; nothing is sent to other acceptors

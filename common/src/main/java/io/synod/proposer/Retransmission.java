@@ -132,7 +132,7 @@ final class Retransmission {
                 gapSuspects |= 1 << acceptor;
             }
         } else if (links.areUsed()) {
-            // A link seldom loses a message, so the vote is taken to answer the first copy of the accept. Without this
+            // A link seldom loses a message, so assume that the vote answers the first copy of the accept. Without this
             // sample, the timeout would never grow if the acceptor's disk sync takes longer than the timeout.
             timers[acceptor].onSample(Math.min(nowNanos - slot.firstSentNanos, retryNanosMax));
         }

@@ -14,10 +14,9 @@ import io.synod.role.Sender;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the entries that clients submit, directly or through another proposer. A leader queues or refuses them. A
- * proposer that does not lead either forwards the entries to the known leader or refuses them. Entries that another
- * proposer has forwarded are not forwarded again. This class also forwards the entries that were still queued when a
- * leadership ended.
+ * Handles the entries that clients submit, directly or through another proposer. A leader queues or refuses them. Any
+ * other proposer forwards the entries to the known leader, or refuses them. Entries that another proposer has forwarded
+ * are not forwarded again. This class also forwards the entries that were still queued when a leadership ended.
  */
 final class Submissions {
 
@@ -141,7 +140,7 @@ final class Submissions {
     }
 
     /**
-     * Forwards the entries that were still queued when this proposer stopped leading, once another leader is known.
+     * Once another leader is known, forwards the entries that were still queued when this proposer stopped leading.
      * Drops the entries if no leader becomes known within two leader timeouts.
      */
     void forwardLeftover(long nowNanos, Effects out) {

@@ -184,8 +184,8 @@ final class SubmitQueue {
     }
 
     /**
-     * Adds a block to {@code judged}. Values that were queued before are first cut off both ends of the block. Such
-     * values in the middle are kept, so that the block remains one piece.
+     * Adds a block to {@code judged}. First cuts any previously queued values off both ends of the block. Previously
+     * queued values in the middle are kept, so that the block remains one piece.
      */
     private void addFree(long client, Bytes encoded, LogEntry.Values block) {
         long first = taken.firstFree(block.session(), block.firstNumber(), block.endNumber());

@@ -7,11 +7,11 @@ import java.util.Map;
 /**
  * Remembers, by session and number, which values the leader has taken into its queue in the last few seconds. If a
  * client repeats such a value too early, the leader need not propose it twice. The memory can be bounded, because
- * forgetting is harmless: the value is proposed twice, and learners deliver it once.
+ * forgetting is harmless: a forgotten value may be proposed twice, and learners deliver it once.
  *
- * <p>Each value must in fact be forgotten after a while. A value may be decided before an earlier value of its session,
- * and learners drop it if they have no room to buffer it (rule S8). The dropped value is delivered only if the leader
- * proposes the client's repeat.
+ * <p>Each value must in fact be forgotten after a while. A value may be decided before an earlier value of its session.
+ * Learners then drop the later value if they have no room to buffer it (rule S8). The dropped value is delivered only
+ * if the leader proposes the client's repeat.
  */
 final class TakenNumbers {
 

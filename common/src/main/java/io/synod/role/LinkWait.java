@@ -12,7 +12,7 @@ public final class LinkWait {
     private static final long WAIT_NANOS_MIN = 50_000_000;
 
     /**
-     * The wait is extended by at most this much for the transfer of bytes. The limit is half the usual deadline of a
+     * The most time that is added to the wait to allow for a transfer. The limit is half the usual deadline of a
      * submitted value, which leaves time to repeat the message.
      */
     private static final long TRAVEL_NANOS_MAX = 5_000_000_000L;
@@ -26,8 +26,8 @@ public final class LinkWait {
      *
      * @param sentNanos when the message was sent last
      * @param answerNanos how long an answer usually takes, as measured by the role
-     * @param bytes the wait is extended by the time that this many bytes take to transfer. They are either the bytes
-     *     that other nodes must pass on before the answer can come, or the bytes that a repeat would send
+     * @param bytes the time to transfer this many bytes is added to the wait. These bytes are either the bytes that
+     *     other nodes must pass on before the answer can come, or the bytes that a repeat would send
      */
     public long dueNanos(LinkState link, long sentNanos, long answerNanos, long bytes, long nowNanos) {
         if (link.carries(sentNanos, nowNanos)) {

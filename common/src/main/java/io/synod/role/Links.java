@@ -4,9 +4,9 @@ import io.synod.protocol.NodeId;
 
 /**
  * A role's view of its node's links. From protocol level 3 on, a node has a link to each peer. The link carries the
- * messages that contain values, keeps them in order, and resends lost fragments. A link still drops messages when its
- * queue is full, and when its peer is silent or restarts. So a role repeats messages too, but not while the link is
- * still trying to deliver them to a peer that answers. Use this interface only on the event loop's thread.
+ * messages that contain values, keeps those messages in order, and resends lost fragments. A link still drops messages
+ * when its queue is full, and when its peer is silent or restarts. So a role repeats messages too, but not while the
+ * link is still trying to deliver them to a peer that answers. Use this interface only on the event loop's thread.
  */
 public interface Links {
 
@@ -39,7 +39,8 @@ public interface Links {
      * Returns the size limit, in bytes, for a leader's batch or a client's block of values that is sent to this peer.
      * The limit does not apply if the batch or block holds only one value.
      *
-     * @param datagramShare how many bytes fit into a single datagram, which is the result if links are not used
+     * @param datagramShare how many bytes fit into a single datagram; the method returns this number if links are not
+     *     used
      */
     default int batchBytes(NodeId peer, int datagramShare) {
         return areUsed() ? Math.max(datagramShare, Math.min(to(peer).batchBytes(), BATCH_BYTES_MAX)) : datagramShare;

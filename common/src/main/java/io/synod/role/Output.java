@@ -2,7 +2,7 @@ package io.synod.role;
 
 /**
  * Something that a role hands to the service around it, such as a delivery, an outcome, or a change of state to be
- * logged. The node passes outputs to its output sink in order, on the event loop's thread, when it carries out the
- * recorded {@link Effects}.
+ * logged. When the node carries out the recorded {@link Effects}, it passes the outputs to its output sink, in order
+ * and on the event loop's thread.
  */
 public interface Output {}

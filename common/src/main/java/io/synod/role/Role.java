@@ -53,8 +53,8 @@ public interface Role {
     default void onBacklog(boolean backlogged) {}
 
     /**
-     * Called when all writes up to the last round of the event loop are handed to the store as one commit. Only one
-     * commit is in progress at a time.
+     * Called when the node hands a commit to the store. The commit covers all writes up to the last round of the event
+     * loop. Only one commit is in progress at a time.
      */
     default void onCommitBegun() {}
 
@@ -62,7 +62,7 @@ public interface Role {
     default void onCommitted() {}
 
     /**
-     * Called once, before {@link #onRound}, when a commit has failed. From then on the node writes nothing, and sends
+     * Called once if a commit fails, before the next {@link #onRound}. From then on the node writes nothing, and sends
      * no message that must wait for a commit. So a role that needs its store takes no further part in the protocol.
      *
      * @param reason why the commit failed, as text
