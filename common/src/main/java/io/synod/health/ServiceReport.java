@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name of the service in messages, such as {@code acceptor-0}
  * @param type the type of its node
- * @param id its id; -1 if the id is not known
+ * @param id the id of its node; -1 if the id is not known
  * @param presence whether its process is known to run
- * @param absence why the service does not answer, as the rest of a sentence such as "is down"; null if it answers
+ * @param absence why the service does not answer, or null if it answers. The text is worded to follow the service's
+ *     name, as in "is down"
  * @param ready whether its readiness probe is up
  * @param view its answer; {@link ServiceView#NONE} if it gave none
  */
@@ -263,8 +264,9 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
     }
 
     /**
-     * Describes a consumer that is far behind, or whose position this learner's retention has dropped or will soon
-     * drop. The result is a sentence without its full stop; empty if there is no such consumer.
+     * Describes a late consumer. A consumer is late if it is far behind, or if its position is no longer in the log
+     * that this learner retains, or will soon drop out of that log. The result is a sentence without its full stop;
+     * empty if there is no such consumer.
      */
     String lateConsumer() {
         for (int i = 0; !view.text("/log/consumers/" + i + "/name").isEmpty(); i++) {
@@ -284,7 +286,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return "";
     }
 
-    /** Returns the fraction at a JSON pointer in percent; -1 if the view has no number there. */
+    /** Reads the fraction at a JSON pointer, and returns it as a percentage; -1 if the view has no number there. */
     private long percent(String pointer) {
         try {
             return Math.round(100 * Double.parseDouble(view.text(pointer)));

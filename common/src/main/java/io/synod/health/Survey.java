@@ -39,8 +39,8 @@ public final class Survey<V> {
      * @param problem why there is no view, or null if there is a view. The text is worded to follow the service's name,
      *     as in "does not answer in time"
      * @param status the HTTP status of the request for the view; 0 if no usable response arrived
-     * @param ready whether its readiness probe is up
-     * @param nanos when it answered, by {@link System#nanoTime}
+     * @param ready whether the service's readiness probe is up
+     * @param nanos when the service answered, by {@link System#nanoTime}
      */
     public record Answer<V>(@Nullable V view, @Nullable String problem, int status, boolean ready, long nanos) {
 

@@ -160,8 +160,8 @@ public record Verdict(Level level, String title, String text) {
     }
 
     /**
-     * Returns advice on the commands that bring back stopped services and acceptors that do not vote. Each sentence
-     * begins with a space. The result is empty if no command helps.
+     * Returns advice on which commands bring back stopped services and non-voting acceptors. Each sentence begins with
+     * a space. The result is empty if no command helps.
      */
     private static String advice(ClusterReport now) {
         String start = now.services().stream().anyMatch(service -> service.presence() == Presence.DOWN)

@@ -4,11 +4,11 @@ import io.synod.protocol.Mixing;
 import io.synod.protocol.NodeType;
 
 /**
- * Limits how often each incarnation (one run of a node's process) is sent a challenge. An incarnation must answer a
+ * Limits how often this node challenges each incarnation (one run of a node's process). An incarnation must answer a
  * challenge before this node acts on its datagrams. The limit applies to each incarnation separately. So an attacker
  * who replays the datagrams of one incarnation cannot block the challenges to another incarnation of the same node. If
- * two incarnations share a slot, only the newer incarnation is remembered. That can cause an extra challenge, but never
- * suppresses a challenge. Not thread-safe.
+ * two incarnations hash to the same slot, only the one that was challenged last is remembered. That can cause an extra
+ * challenge, but never suppresses a challenge. Not thread-safe.
  */
 final class ChallengeLimiter {
 

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Issues and checks the tokens of challenges. This node acts on the datagrams of an unknown incarnation only after that
  * incarnation has sent a token back. The incarnation is then <em>admitted</em>. Issued tokens are not stored. A token
- * is a keyed hash (HMAC-SHA256, truncated to 64 bits). The hash covers the sender's id and incarnation, the incarnation
- * that is now admitted under that id, the time and, for a client, the address. The key is a secret of this process.
+ * is a keyed hash (HMAC-SHA256, truncated to 64 bits). The hash covers the id and the incarnation of the challenged
+ * node, the time, and the incarnation that is now admitted under that id. For a client, the hash also covers the
+ * address. The key is a secret of this process.
  */
 final class ChallengeTokens {
 

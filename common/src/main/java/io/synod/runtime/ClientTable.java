@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients that have answered this node's challenge, by incarnation. The table is consulted for every datagram, so
- * it is a hash table with linear probing. A list also orders the clients by when they last sent something. A full table
- * forgets the client that has been silent for longest.
+ * The clients that have answered this node's challenge, keyed by incarnation. The table is consulted for every
+ * datagram, so it is a hash table with linear probing. A list also orders the clients by when they last sent something.
+ * A full table forgets the client that has been silent for longest.
  */
 final class ClientTable {
 

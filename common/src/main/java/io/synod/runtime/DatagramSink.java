@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 public interface DatagramSink {
 
     /**
-     * Sends a datagram. It is called on the loop's thread and must not block. It must not throw, because an exception
-     * fails the node.
+     * Sends a datagram. This method is called on the loop's thread and must not block. It must not throw, because an
+     * exception fails the node.
      *
      * @param to the destination
      * @param learned the address from which a client, or a node that is not a member, has sent its datagrams; null for

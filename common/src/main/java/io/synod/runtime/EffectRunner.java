@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Writes are added to the next group commit. At most one commit is in flight.
  *   <li>Messages that must wait for durability are queued behind the newest commit. The newest commit is the next group
- *       if it has any writes, and otherwise the commit in flight. If there is neither, everything written so far is
- *       durable, and the messages are posted at once. Messages are queued before a commit is handed to storage, because
- *       storage may report the commit immediately.
+ *       if that group has any writes, and otherwise the commit in flight. If there is neither, everything written so
+ *       far is durable, and the messages are posted (passed on for sending) at once. Messages are queued before a
+ *       commit is handed to storage, because storage may report the commit immediately.
  *   <li>If no commit is in flight, the next group is handed to storage, so that a store with its own thread starts to
  *       write before datagrams are sent.
  *   <li>Messages that need not wait are posted.
@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The messages that wait behind a slow commit are limited in number and in bytes. A backlog begins when the messages
  * exceed half of either limit, and ends when they are down to a quarter of both limits. Roles are told of the backlog,
- * and refuse work that would add to it. Resent messages and reports can still exceed a limit, and then the oldest
- * messages are dropped. A receiver repairs that loss by asking again, as after a loss in the network. The oldest
- * messages are the best to drop: their receivers have most likely asked again already, so the queue holds a newer
- * answer. Not thread-safe.
+ * and refuse work that would add to it. Roles still resend messages and report their state, so a limit can be exceeded.
+ * The oldest messages are then dropped. A receiver repairs that loss by asking again, as after a loss in the network.
+ * The oldest messages are the best to drop: their receivers have most likely asked again already, so the queue holds a
+ * newer answer. Not thread-safe.
  */
 final class EffectRunner {
 
@@ -140,8 +140,8 @@ final class EffectRunner {
     }
 
     /**
-     * Returns the number of the commit that makes all writes so far durable, including those that are still in
-     * {@code effects}.
+     * Returns the number of the commit after which every write recorded so far is durable. This includes the writes
+     * that are still in {@code effects}.
      */
     long commitOf(Effects effects) {
         return nextGroup.isEmpty() && effects.writes().isEmpty() ? handedOver : handedOver + 1;

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes acceptors that still belong to an ended log. A log has ended when a new log continues it, after a recovery
- * or a restore. An acceptor of an ended log appears, for example, when a destroyed acceptor is brought back from a
+ * Recognizes acceptors that still belong to an ended log. A recovery or a restore ends a log, and starts a new log as
+ * its successor. An acceptor of an ended log appears, for example, when a destroyed acceptor is brought back from a
  * copy. That acceptor keeps voting in its old log unless it is told that the log has ended. Most of its messages do not
  * say which log they belong to.
  */
@@ -23,16 +23,16 @@ final class EndedLogs {
     /**
      * Creates the check for one node.
      *
-     * @param continuation the former logs that the cluster's log continues; null if there are none
+     * @param continuation the former logs, which preceded the cluster's log; null if there are none
      */
     EndedLogs(@Nullable Continuation continuation) {
         this.continuation = continuation;
     }
 
     /**
-     * Returns whether a log has ended, which means that a newer log continues it.
+     * Returns whether a log has ended, which means that the log has a successor.
      *
-     * @param known the memberships that this node knows. They name the former log that this node's log continues
+     * @param known the memberships that this node knows. They name the predecessor of this node's log
      */
     boolean include(LogId log, Memberships known) {
         return continuation != null && continuation.ends(log) || log.isKnown() && log.equals(known.continues());

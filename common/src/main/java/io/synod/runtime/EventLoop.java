@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  *    └──stop()──▶ STOPPED
  * </pre>
  *
- * The thread that calls {@link #run} drives the node. If that thread runs a commit or a {@link SideTask} that takes
- * long, a second thread takes over the node. All other methods may be called by any thread. A loop runs only once.
+ * The thread that calls {@link #run} drives the node. If that thread spends too long in a commit or a {@link SideTask},
+ * a second thread takes over the node. Any thread may call the methods other than {@code run}. A loop runs only once.
  */
 public final class EventLoop implements Runnable, CommitReports {
 
@@ -66,7 +66,9 @@ public final class EventLoop implements Runnable, CommitReports {
     private final int mailboxTasksMax;
     private final ConcurrentLinkedQueue<Mail> mailbox = new ConcurrentLinkedQueue<>();
     private final AtomicInteger mailboxTasks = new AtomicInteger();
-    /** The store's report that the loop has not handled yet. At most one commit is in flight, so one slot is enough. */
+    /**
+     * Holds a report from the store until the loop handles it. At most one commit is in flight, so one slot is enough.
+     */
     private final AtomicReference<@Nullable Report> report = new AtomicReference<>();
     private final AtomicReference<State> state = new AtomicReference<>(State.NEW);
     private final CompletableFuture<State> ended = new CompletableFuture<>();
@@ -372,8 +374,8 @@ public final class EventLoop implements Runnable, CommitReports {
     /**
      * Runs a call like {@link #call(LoopCall)}, and waits for its result. Must not be called on the loop's thread.
      *
-     * @throws LoopUnavailableException if the loop did not answer in time, its mailbox is full, it has ended, or the
-     *     call threw
+     * @throws LoopUnavailableException if the loop has ended or did not answer in time, if its mailbox is full, or if
+     *     the call threw
      */
     public <T extends @Nullable Object> T call(LoopCall<T> call, long timeoutNanos) {
         if (ownership.isHere()) {

@@ -182,9 +182,9 @@ final class Inbox {
 
     /**
      * Adopts the memberships of an update if they are newer and credible. An acceptor that does not know a log yet
-     * believes only other acceptors, because the other nodes may remember a log that is gone. A client keeps running
-     * while its cluster recovers into a new log. So a client also adopts the memberships of a new log that continues
-     * the client's log.
+     * believes only other acceptors, because nodes without an acceptor may remember a log that is gone. A client keeps
+     * running while its cluster recovers into a new log. So a client also adopts the memberships of a new log that
+     * continues the client's log.
      */
     private void adopt(Peer from, MembershipUpdate update, long nowNanos) {
         Memberships known = node.memberships();
@@ -239,9 +239,9 @@ final class Inbox {
 
     /**
      * Handles a datagram whose sender has answered a challenge but uses a protocol level that this build does not
-     * speak. If the sender knows a newer membership, this node stops, because anything that it did could be wrong.
-     * Otherwise this node answers any challenge. If the sender knows an older membership, this node also sends the
-     * newest membership, so that the sender can find out whether it must stop (rule M18).
+     * speak. If the sender is not a client and knows a newer membership, this node stops, because any further action
+     * could be wrong. Otherwise this node answers any challenge. If the sender knows an older membership, this node
+     * also sends the newest membership, so that the sender can find out whether it must stop (rule M18).
      */
     private RejectReason judgeOtherLevel() {
         int senders = reader.membershipNumber();

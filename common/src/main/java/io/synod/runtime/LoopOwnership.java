@@ -20,9 +20,7 @@ final class LoopOwnership {
      */
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
-    /**
-     * The value of {@code holder} while the driving thread is away, which means that it runs a commit or a side task.
-     */
+    /** The value of {@code holder} while the driving thread is away to run a commit or a side task. */
     private record Away(Thread thread, long sinceNanos) {}
 
     private final LongSupplier nanoClock;

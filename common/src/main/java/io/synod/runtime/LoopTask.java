@@ -2,7 +2,7 @@ package io.synod.runtime;
 
 import io.synod.role.Effects;
 
-/** A task that another thread gives to the loop, to run with access to the node. */
+/** A task that another thread gives to the loop. The task runs with access to the node. */
 @FunctionalInterface
 public interface LoopTask {
 

@@ -3,7 +3,7 @@ package io.synod.runtime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a loop did not run a call, because its mailbox is full or the loop is too slow, has stopped or has
+ * Thrown when a loop did not run a call. Either the loop's mailbox is full, or the loop is too slow, has stopped or has
  * failed.
  */
 public final class LoopUnavailableException extends RuntimeException {

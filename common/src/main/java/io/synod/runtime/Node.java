@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A process on the network. It checks the datagrams that it receives, gives their messages to its roles, and carries
- * out the effects that the roles record. It owns no thread and reads no clock. A loop calls it, on one thread at a
- * time, with times that never decrease.
+ * out the effects that the roles record. It owns no thread and reads no clock. A loop calls the node on one thread at a
+ * time, and passes in the current time, which never decreases.
  *
  * <p>A loop calls {@link #start} once. In each round it then makes any number of calls to {@link #receive},
  * {@link #execute}, {@link #committed} and {@link #commitFailed}, and calls {@link #endRound} no later than
@@ -201,7 +201,7 @@ public final class Node {
 
     /** If a role has recorded new memberships in its effects, switches the node and all its roles to them. */
     private void adoptRecorded(long nowNanos) {
-        // Loop, because a role that is told of new memberships may in turn record still newer memberships.
+        // Repeat, because a role that is told of new memberships may in turn record still newer memberships.
         for (Memberships recorded = effects.memberships(); recorded != null; recorded = effects.memberships()) {
             effects.adopted();
             adopt(recorded, nowNanos);
@@ -213,7 +213,7 @@ public final class Node {
         return memberships;
     }
 
-    /** Switches the node to new memberships, both for the datagrams that it sends and for its roles. */
+    /** Switches the node to new memberships. They apply to the node's roles and to the datagrams that it sends. */
     void adopt(Memberships recorded, long nowNanos) {
         // Until the first change of members, each node has its own lists of proposers and learners. That change makes
         // the leader's lists apply to all nodes, and so would remove any node that the leader does not list. A proposer
@@ -232,8 +232,8 @@ public final class Node {
             throw IncompatibleNodeException.ofQuorums(newest.quorums(), settings.quorums());
         }
         Continuation configured = settings.continuation();
-        // The configuration and the log must agree on which former log is continued. If the log continues no former
-        // log, only the first membership that this node learns is checked. Later memberships add no information.
+        // The configuration and the log must agree on the log's predecessor. If the log has no predecessor, only the
+        // first membership that this node learns is checked. Later memberships add no information.
         boolean wasJudged = memberships.number() > 0 && memberships.logId().equals(newMemberships.logId())
                 && !newMemberships.continues().isKnown();
         if (configured != null && settings.type() != NodeType.CLIENT && newest.number() > 0 && !wasJudged
@@ -257,8 +257,8 @@ public final class Node {
     }
 
     /**
-     * Starts to receive from and send to a node that is about to be added, although no membership names it yet. Called
-     * on the loop's thread.
+     * Starts to exchange datagrams with a node that is about to be added. No membership names that node yet. Called on
+     * the loop's thread.
      *
      * @param address the node's UDP address as {@code host:port}; empty to use the address in this node's configuration
      */
@@ -417,7 +417,7 @@ public final class Node {
     }
 
     /**
-     * Returns how many nanoseconds ago this node last acted on a datagram from a configured node;
+     * Returns how many nanoseconds ago this node last acted on a datagram from the given configured node;
      * {@link Long#MAX_VALUE} if it never has. May be called by any thread.
      */
     public long silentNanos(NodeId configured, long nowNanos) {
@@ -426,7 +426,7 @@ public final class Node {
     }
 
     /**
-     * Switches to other keys for sealing and opening, during a key rotation. Called on the loop's thread.
+     * Switches to other keys for sealing and opening datagrams. A key rotation needs this. Called on the loop's thread.
      *
      * @throws IllegalStateException if the node started without keys
      */
@@ -438,8 +438,8 @@ public final class Node {
     }
 
     /**
-     * Returns the id of the key that sealed the last valid datagram from a configured node, or 0 if there is no such
-     * key. May be called by any thread.
+     * Returns the id of the key that sealed the last valid datagram from the given configured node, or 0 if there is no
+     * such key. May be called by any thread.
      */
     public int keyIdOf(NodeId configured) {
         Peer peer = configured.type() == NodeType.CLIENT ? null : guard.find(configured);

@@ -39,7 +39,7 @@ public final class NodeCounters {
         return get(DATAGRAMS_SENT);
     }
 
-    /** Messages from other nodes that were given to a role. */
+    /** Messages that came from other nodes and were given to a role. */
     public long messagesReceived() {
         return get(MESSAGES_RECEIVED);
     }
@@ -49,7 +49,7 @@ public final class NodeCounters {
         return get(MESSAGES_SENT);
     }
 
-    /** Messages between roles of the node that were dropped because too many waited. */
+    /** Messages that were sent between the node's own roles, but were dropped because too many waited. */
     public long localDropped() {
         return get(LOCAL_DROPPED);
     }

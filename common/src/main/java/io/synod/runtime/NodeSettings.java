@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  * @param layout the configured nodes of the cluster
  * @param datagramBytesMax the largest datagram that the node sends; it accepts larger datagrams
  * @param directBuffers whether datagrams are built outside the heap, which saves the socket a copy
- * @param bounds the sizes of its tables and queues
+ * @param bounds the sizes of the node's tables and queues
  * @param keys the keys that seal and open datagrams; null for plain text
- * @param levels the protocol levels that it speaks
+ * @param levels the protocol levels that the node speaks
  * @param quorums the sizes of the acceptors' quorums, as this node's roles count them
- * @param continuation the former logs that the cluster's log continues, or null if there are none. The node ignores the
+ * @param continuation the former logs, which preceded the cluster's log; null if there are none. The node ignores the
  *     acceptors of those logs
  */
 public record NodeSettings(
@@ -50,7 +50,7 @@ public record NodeSettings(
      *     longest is forgotten
      * @param reassembliesMax how many messages are reassembled from fragments at a time; above the limit,
      *     {@link io.synod.protocol.codec.Reassembler} decides which message is dropped
-     * @param reassemblyBytesMax how many bytes the messages that are being reassembled may take
+     * @param reassemblyBytesMax how many bytes the incomplete messages may take in total
      * @param localMessagesMax how many messages between the node's roles may wait for delivery; further messages are
      *     dropped
      * @param waitingMessagesMax how many messages may wait for a commit; above the limit, the oldest are dropped
@@ -115,7 +115,7 @@ public record NodeSettings(
                 quorums, continuation);
     }
 
-    /** Returns settings with these keys; without keys datagrams are in plain text. */
+    /** Returns settings with these keys; if {@code ring} is null, datagrams are in plain text. */
     public NodeSettings withKeys(@Nullable KeyRing ring) {
         return new NodeSettings(
                 type, id, incarnation, clusterId, layout, datagramBytesMax, directBuffers, bounds, ring, levels,
@@ -143,7 +143,7 @@ public record NodeSettings(
                 levels, newQuorums, continuation);
     }
 
-    /** Returns settings that name the former logs that the node's log continues; {@code former} is null for none. */
+    /** Returns settings that name the predecessors of the node's log; {@code former} is null for none. */
     public NodeSettings withContinuation(@Nullable Continuation former) {
         return new NodeSettings(type, id, incarnation, clusterId, layout, datagramBytesMax, directBuffers, bounds, keys,
                 levels, quorums, former);

@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Packs messages into datagrams, as many as fit into each datagram, and cuts large messages into fragments. A
- * {@link Link} is a connection to one peer that retransmits lost fragments. If links are in use, messages with values
- * go through the links, and are sent at the end of the round after all other messages. Buffers are reused, so their
- * number is bounded by how many datagrams may be under construction at one time. Not thread-safe.
+ * {@link Link} is a connection to one peer, and retransmits lost fragments. If links are in use, messages that contain
+ * values go through the links, and are sent at the end of the round after all other messages. Buffers are reused, so
+ * their number is bounded by how many datagrams may be under construction at one time. Not thread-safe.
  */
 final class Outbox {
 
     /**
-     * For how many rounds the response to a peer's challenge is repeated. In each of those rounds, the first datagram
-     * to that peer carries the response.
+     * The number of rounds in which this node repeats its response to a peer's challenge. In each of those rounds, the
+     * first datagram to that peer carries the response.
      */
     private static final int RESPONSES = 16;
 
@@ -78,7 +78,7 @@ final class Outbox {
         nowNanos = nanos;
     }
 
-    /** Uses other memberships from the next datagram on. */
+    /** Switches to other memberships, starting with the next datagram. */
     void use(Memberships newMemberships) {
         flush();
         links.use(memberships, newMemberships);

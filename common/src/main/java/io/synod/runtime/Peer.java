@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that a node keeps about another node, such as that node's current incarnation and the datagram that is
- * being built for it.
+ * The state that a node keeps about one peer, such as the peer's current incarnation and the datagram that is being
+ * built for the peer.
  */
 final class Peer {
 
@@ -54,14 +54,14 @@ final class Peer {
     private final AtomicLong receivedNanos = new AtomicLong(Long.MIN_VALUE);
 
     /**
-     * Whether the peer is an acceptor that still belongs to a former log, which a newer log has replaced. The datagrams
-     * of such a peer are dropped. {@link EndedLogs} sets this flag, and a restart of the peer clears it.
+     * Whether the peer is an acceptor that still belongs to an ended log (a log that has a successor). The datagrams of
+     * such a peer are dropped. {@link EndedLogs} sets this flag, and a restart of the peer clears it.
      */
     boolean endedLog;
 
     /**
-     * The source address of the peer's datagrams, to which answers are sent. It is null for a configured node, whose
-     * address the transport knows.
+     * The source address of the peer's datagrams. Answers go to this address. The field is null for a configured node,
+     * whose address the transport knows.
      */
     @Nullable
     SocketAddress address;
@@ -101,8 +101,8 @@ final class Peer {
     final VoteBundle votes;
 
     /**
-     * The last message that was posted to the peer in this round. {@link Outbox} uses it to send a message only once
-     * when it is addressed to several roles of the peer.
+     * The last message that was posted to the peer in this round. {@link Outbox} uses this field so that a message for
+     * several roles of the peer is sent only once.
      */
     @Nullable
     Message last;

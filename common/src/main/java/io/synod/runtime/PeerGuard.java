@@ -24,24 +24,24 @@ import org.jspecify.annotations.Nullable;
  * Decides whose datagrams are acted on (rule S11). Configured nodes are known by type and id, and clients by their
  * incarnation. An incarnation is one run of a process. All state of the guard is bounded in size.
  *
- * <p>An incarnation is admitted once it has answered a <em>challenge</em> by returning this node's token. Only a
- * running process can do that. So a late datagram of an earlier incarnation is not acted on, and does not displace the
- * current incarnation. A replay of a datagram from before this node started is refused too, because its sequence number
- * is lower than the sequence number of the answer to the challenge. An incarnation that was replaced is never admitted
- * again.
+ * <p>An incarnation is admitted once it has answered a <em>challenge</em> by sending back the token that the challenge
+ * contains. Only a running process can do that. So a late datagram of an earlier incarnation is not acted on, and does
+ * not displace the current incarnation. This node also refuses the replay of a datagram that was first sent before this
+ * node started. That datagram's sequence number is lower than the sequence number of the answer to the challenge. An
+ * incarnation that was replaced is never admitted again.
  *
  * <p>A <em>stranger</em> is a node that is neither configured nor a member, and has missed a change of members. Like a
- * client, a stranger is challenged and admitted at its source address. This node then only sends the memberships to the
- * stranger.
+ * client, a stranger is challenged and admitted at its source address. This node then sends the memberships to the
+ * stranger, but gives none of the stranger's messages to the roles.
  */
 final class PeerGuard {
 
-    /** How long an incarnation of a configured node has to respond before it gets another challenge. */
+    /** The least time before this node repeats an unanswered challenge to an incarnation of a configured node. */
     private static final long CHALLENGE_INTERVAL_NANOS = 5_000_000;
 
     /**
-     * How long a client has to respond before it gets another challenge. The interval is longer because there may be
-     * many clients.
+     * The least time before this node repeats an unanswered challenge to a client. The interval is longer because there
+     * may be many clients.
      */
     private static final long CLIENT_CHALLENGE_INTERVAL_NANOS = 50_000_000;
 
@@ -62,8 +62,8 @@ final class PeerGuard {
     private final NodeSettings settings;
     private final ChallengeTokens tokens;
     /**
-     * The peers of the configured nodes and members, by type and id; null for an id that is not known. The map is
-     * replaced as a whole, because other threads read it.
+     * The {@link Peer} object for each configured node and each member, by type and id; null for an id that is not
+     * known. The map is replaced as a whole, because other threads read it.
      */
     private volatile Map<NodeType, @Nullable Peer[]> configured = Map.of();
     private final ClientTable clients;
@@ -130,9 +130,7 @@ final class PeerGuard {
         return node.type() == settings.type() && node.id() == settings.id();
     }
 
-    /**
-     * Returns the addresses of the clients that were heard lately and speak only older protocol levels than this node.
-     */
+    /** Returns the addresses of the recently heard clients that do not speak this node's highest protocol level. */
     List<String> olderClients(long nowNanos) {
         return clients.heardWithin(LATELY_NANOS, nowNanos).stream()
                 .filter(client -> client.highestLevel < settings.levels().highest())
@@ -225,8 +223,8 @@ final class PeerGuard {
      * Checks the incarnation and the sequence number of the datagram that was last passed to {@link #identify}. The
      * datagram's checksum or seal must have been verified already.
      *
-     * @return null if the datagram is to be acted on; {@link RejectReason#NOT_ADMITTED} if its sender may be sent a
-     *     challenge; or the reason why it is dropped
+     * @return null if the datagram is to be acted on; {@link RejectReason#NOT_ADMITTED} if this node may challenge the
+     *     sender; or the reason why the datagram is dropped
      */
     @Nullable
     RejectReason judge(DatagramReader header, SocketAddress source) {
@@ -302,10 +300,10 @@ final class PeerGuard {
     }
 
     /**
-     * Returns whether a challenge may be sent now to the sender of the current datagram, which is not admitted yet. If
-     * so, the challenge is counted as sent. If the sender has no configured address, the challenge goes to the
-     * datagram's source address, which may be forged. Such a challenge is therefore sent only if it is no longer than
-     * the received datagram.
+     * Returns whether this node may now challenge the current datagram's sender, a node that is not admitted yet. If
+     * the result is true, the challenge is counted as sent. If the sender has no configured address, the challenge goes
+     * to the datagram's source address, which may be forged. Such a challenge is therefore sent only if it does not
+     * exceed the received datagram in size.
      */
     boolean mayChallenge(DatagramReader header, long nowNanos) {
         Peer named = peer;

@@ -12,8 +12,8 @@ import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
 /**
- * The links of a node. A {@link Link} is the connection to one peer that carries the messages with values. This class
- * creates a peer's link on first use, and tracks which links have work to do. Not thread-safe.
+ * The links of a node. A {@link Link} is a connection to one peer, and carries the messages that contain values. This
+ * class creates a peer's link on first use, and tracks which links have work to do. Not thread-safe.
  */
 final class PeerLinks implements Links {
 

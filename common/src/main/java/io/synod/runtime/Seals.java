@@ -32,7 +32,7 @@ final class Seals {
         use(settings.keys());
     }
 
-    /** Uses these keys from now on; without keys datagrams are in plain text. */
+    /** Uses these keys from now on; if {@code newRing} is null, datagrams are in plain text. */
     void use(@Nullable KeyRing newRing) {
         ring = newRing;
         unknownSenders.clear();
@@ -58,8 +58,8 @@ final class Seals {
     }
 
     /**
-     * Returns the cipher that seals the datagram with the given sequence number for a type of receiver; null for plain
-     * text.
+     * Returns the cipher for sealing a datagram, given the receiver's type and the datagram's sequence number; null for
+     * plain text.
      */
     @Nullable
     DatagramCipher cipherTo(NodeType receiver, long sequence) {

@@ -3,7 +3,7 @@ package io.synod.runtime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a node cannot or must not start on its store. The message is one line for the operator that names the
+ * Thrown when a node cannot or must not start on its store. The message is one line for the operator. It names the
  * directory, the problem and the remedy.
  */
 public final class StoreUnusableException extends RuntimeException {

@@ -12,7 +12,7 @@ public interface Transport extends DatagramSink, AutoCloseable {
     void open() throws IOException;
 
     /**
-     * Passes a bounded number of the datagrams that have arrived to the handler, without waiting.
+     * Gives the handler the datagrams that have arrived, up to a limit. This method does not wait.
      *
      * @return how many datagrams were handed on; 0 when there was none
      */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Datagrams that are received or sent together, stored one after the other in one block of off-heap memory. One thread
  * repeatedly fills, passes on and clears a batch, so the memory is allocated only once. Not thread-safe. A method that
- * is passed a batch may use it only during that call.
+ * takes a batch as an argument must not use the batch after returning.
  */
 public final class DatagramBatch {
 

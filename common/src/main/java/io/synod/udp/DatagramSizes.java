@@ -9,7 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the largest datagram that leaves this host without IP fragmentation, from the MTU of its network interfaces.
+ * Uses the MTUs of this host's network interfaces to find the largest datagram that leaves the host without IP
+ * fragmentation.
  */
 public final class DatagramSizes {
 
@@ -21,7 +22,7 @@ public final class DatagramSizes {
     /**
      * Returns the size in bytes of the largest datagram that a socket should send. The size follows from the MTU of the
      * interface that has the socket's address. For the wildcard address, the smallest MTU of all interfaces that are up
-     * is used instead. The size is then also limited to what fits into an Ethernet frame.
+     * is used instead. In that case the size is also limited to what fits into an Ethernet frame.
      */
     public static int of(InetAddress bind) {
         try {

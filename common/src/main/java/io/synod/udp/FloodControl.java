@@ -3,12 +3,14 @@ package io.synod.udp;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Detects a flood of refused datagrams, and limits the time that the node spends on the flood. A flood begins when many
- * datagrams are refused. During a flood, the datagrams of unknown sources are read for only a small share of the time.
- * The flood ends when the node has kept up with those datagrams for a while.
+ * Detects a flood of refused datagrams, and limits the time that the node spends on the flood. A datagram counts as
+ * refused if the node does not act on it. A flood begins when many datagrams are refused. During a flood, the datagrams
+ * of unknown sources are read for only a small share of the time. The flood ends when the node has kept up with those
+ * datagrams for a while.
  *
- * <p>During a flood, each source whose datagrams are acted on gets its own socket ({@link SourceSockets}). To find
- * these sources, all datagrams are still read as usual at the start of the flood. Reads no clock. Not thread-safe.
+ * <p>During a flood, each source whose datagrams are acted on gets its own socket ({@link SourceSockets}). All other
+ * sources are <em>unknown</em>. At the start of the flood, the node still reads all datagrams as usual, to find out
+ * which sources get a socket. Reads no clock. Not thread-safe.
  */
 final class FloodControl {
 
@@ -22,7 +24,7 @@ final class FloodControl {
 
     /**
      * The length of the first phase of a flood. In that phase all datagrams are still read, to find the sources of
-     * valid datagrams. The phase lasts as long as ten heartbeats.
+     * valid datagrams. The phase lasts ten heartbeat intervals.
      */
     static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -72,7 +74,7 @@ final class FloodControl {
      *
      * @param read how many datagrams were read
      * @param refused how many of them were not acted on
-     * @param all whether no further datagrams were waiting
+     * @param all whether the read emptied the socket
      * @param spentNanos how long it took to receive and to check the datagrams
      */
     void judged(int read, int refused, boolean all, long spentNanos, long nowNanos) {

@@ -143,8 +143,8 @@ final class FloodGuard {
     }
 
     /**
-     * Sets whether the datagrams of unknown sources wake the selector. They must not wake it while their reading is
-     * limited to a share of the time.
+     * Sets whether the datagrams of unknown sources wake the selector. They must not wake the selector while
+     * {@link FloodControl} limits the time for reading them.
      */
     private void listen(boolean limited) {
         commonKey.interestOps(limited ? 0 : SelectionKey.OP_READ);

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The small part of {@code java.lang.foreign} that {@link SocketCalls} needs. This module is compiled for Java 21,
- * which lacks that API, so the handles are made by reflection. Calling these handles costs the same as calling any
- * other method handle.
+ * which lacks that API, so this class makes the method handles by reflection. Calling these handles costs the same as
+ * calling any other method handle.
  */
 final class ForeignFunctions {
 
@@ -32,9 +32,9 @@ final class ForeignFunctions {
     }
 
     /**
-     * Links a function of the C library whose arguments and result are {@code int} or {@code long}. The handle takes an
-     * extra first argument of type {@code Object}. That argument is a {@linkplain #segmentOf memory segment}, in which
-     * the call stores {@code errno}.
+     * Links a function of the C library. The function's arguments and result must be {@code int} or {@code long}. The
+     * returned handle takes an extra first argument of type {@code Object}. That argument is a
+     * {@linkplain #segmentOf memory segment}, in which the call stores {@code errno}.
      */
     static MethodHandle link(String name, MethodType signature) {
         Class<?> linkerType = type("Linker");

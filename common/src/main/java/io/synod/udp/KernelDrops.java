@@ -37,8 +37,8 @@ final class KernelDrops {
     }
 
     /**
-     * Sums the drop counts in the table's lines that match the addresses. The table shows addresses as 32-bit words in
-     * the host's byte order.
+     * Sums the drop counts in those lines of the kernel's socket table that match the addresses. The table shows
+     * addresses as 32-bit words in the host's byte order.
      */
     static OptionalLong find(List<String> lines, InetSocketAddress local, @Nullable InetSocketAddress remote) {
         String bound = local.getAddress().isAnyLocalAddress() ? port(local) : hex(local);

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * identified by the id in the datagram's header. Any thread may ask for an address, and the call never blocks.
  *
  * <p>The directory resolves host names on its own thread. It looks up a name every second until the name is resolved,
- * and every ten seconds after that. While a peer is silent, its name is resolved every second again, because the peer
- * may have restarted at another address.
+ * and every ten seconds after that. While a peer is silent, the directory goes back to looking up that peer's name
+ * every second, because the peer may have restarted at another address.
  */
 public final class PeerDirectory implements AutoCloseable {
 
@@ -96,8 +96,8 @@ public final class PeerDirectory implements AutoCloseable {
      *
      * @param peers the configured nodes
      * @param resolver looks up names
-     * @param onMove is called when a peer gets a new address, with the peer and its previous address. It is also called
-     *     when the name of a peer without an address cannot be resolved. It runs on the directory's thread
+     * @param onMove is called when a peer gets a new address. Its arguments are the peer and the previous address. It
+     *     is also called when a lookup fails for a peer that has no address yet. It runs on the directory's thread
      */
     public PeerDirectory(Map<NodeId, PeerAddress> peers, NameResolver resolver,
             BiConsumer<Peer, @Nullable InetSocketAddress> onMove) {
@@ -130,7 +130,10 @@ public final class PeerDirectory implements AutoCloseable {
         }
     }
 
-    /** Resets a node to the address in this node's configuration, or removes the node if it is not configured. */
+    /**
+     * Resets a peer's address to the one in this node's configuration, or removes the peer if the configuration does
+     * not list that peer.
+     */
     public void restore(NodeId node) {
         PeerAddress configured = own.get(node);
         if (configured == null) {

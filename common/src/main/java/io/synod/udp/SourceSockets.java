@@ -42,8 +42,8 @@ final class SourceSockets {
     static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * A source's socket counts as broken if it has received nothing for this long, while that source's datagrams keep
-     * arriving at the node's normal socket.
+     * A source's socket counts as broken if it has been open for this long and has received nothing, although that
+     * source's datagrams keep arriving at the node's normal socket.
      */
     static final long UNUSED_NANOS = TimeUnit.SECONDS.toNanos(10);
 

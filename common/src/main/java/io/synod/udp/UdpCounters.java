@@ -73,7 +73,7 @@ public final class UdpCounters {
     }
 
     /**
-     * How often sources could not be given a socket of their own during a flood, so that all datagrams arrived at one
+     * How often the endpoint failed to give sources their own sockets during a flood. All datagrams then arrived at one
      * socket.
      */
     public long sourceSocketFailures() {

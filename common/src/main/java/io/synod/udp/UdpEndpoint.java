@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * next datagram. A network error is only counted, because any datagram may be lost anyway.
  *
  * <p>If {@link #judged} detects a flood of refused datagrams, each source of valid datagrams gets its own socket at the
- * same port until the flood is over. Datagrams of unknown sources are then read for only a fiftieth of the time. So a
- * flood takes no buffer space away from the valid datagrams, and costs the node little time.
+ * same port until the flood is over. Meanwhile, the datagrams of all other sources are read for only a fiftieth of the
+ * time. So a flood takes no buffer space away from the valid datagrams, and costs the node little time.
  *
  * <p>Only one thread at a time may receive, call {@code judged}, send and wait. Any thread may call {@link #open},
  * {@link #close}, {@link #wakeup} and the methods that only report state.
@@ -115,13 +115,13 @@ public final class UdpEndpoint implements AutoCloseable {
         return last == null ? require().local : last;
     }
 
-    /** Returns the receive buffer size in bytes, as the operating system granted and reports it; 0 when not open. */
+    /** Returns the granted size of the receive buffer in bytes, as the operating system reports it; 0 when not open. */
     public int receiveBufferBytesGranted() {
         Socket s = socket;
         return s == null ? 0 : s.receiveBufferBytes;
     }
 
-    /** Returns the send buffer size in bytes, as the operating system granted and reports it; 0 when not open. */
+    /** Returns the granted size of the send buffer in bytes, as the operating system reports it; 0 when not open. */
     public int sendBufferBytesGranted() {
         Socket s = socket;
         return s == null ? 0 : s.sendBufferBytes;
@@ -144,9 +144,9 @@ public final class UdpEndpoint implements AutoCloseable {
 
     /**
      * Sets a listener for the description that {@link #path} returns. The listener is called as soon as offload or NIO
-     * is chosen, and again whenever the description changes. It may be called on any thread. If the endpoint is not
-     * open, this method does nothing. That is no error, because a loop can fail and close its endpoint while the node
-     * is still starting.
+     * is chosen, and again whenever the description changes. The listener may be called on any thread. If the endpoint
+     * is not open, this method does nothing. That is no error, because a loop can fail and close its endpoint while the
+     * node is still starting.
      */
     public void watchPath(Consumer<String> listener) {
         Socket s = socket;
@@ -243,8 +243,8 @@ public final class UdpEndpoint implements AutoCloseable {
     }
 
     /**
-     * Records which datagrams of a received batch were acted on, to detect floods. It is called after a handler has
-     * seen the batch.
+     * Detects floods by recording which datagrams of a received batch were acted on. This method is called after a
+     * handler has seen the batch.
      */
     public void judged(DatagramBatch batch) throws IOException {
         FloodGuard guard = require().guard;
@@ -262,8 +262,8 @@ public final class UdpEndpoint implements AutoCloseable {
     }
 
     /**
-     * Sends all datagrams of a batch. If the send buffer is full this waits briefly; datagrams that still do not
-     * fit are dropped and counted.
+     * Sends all datagrams of a batch. If the send buffer is full, this method waits briefly. Datagrams that still do
+     * not fit are dropped and counted.
      */
     public void send(DatagramBatch batch) {
         Socket s = require();
