@@ -27,7 +27,7 @@ final class Attempts {
     void send(Block block, long nowNanos, Effects effects) {
         if (block.sends > 0 && !block.waiting && proposers.isOnItsWay(block, nowNanos)) {
             // The link to the proposer still carries the block, and would drop a second copy. The proposer could never
-            // refuse the dropped copy, so that copy must not count as a send.
+            // refuse the dropped copy, so the copy must not count as a send.
             return;
         }
         if (block.sends > 0) {

@@ -23,8 +23,8 @@ final class BlockSender {
     /** Whether a block waits because its last send was refused. */
     private boolean refusedWait;
     /**
-     * Whether a block may have been lost. The sign of a loss is that a block that was sent later has been decided.
-     * {@link #resendOvertaken} clears the flag.
+     * Whether a block may have been lost. The client suspects a loss when a block is decided ahead of a block that was
+     * sent earlier. {@link #resendOvertaken} clears the flag.
      */
     private boolean lossSuspected;
     /**
@@ -132,7 +132,7 @@ final class BlockSender {
 
     /**
      * Resends the refused blocks, and then sends waiting values. Two windows limit the values in flight: this lane's
-     * {@link SendWindow}, and the window that the session was granted when it opened.
+     * {@link SendWindow}, and the session's window, which was fixed when the session opened.
      */
     void send(SessionId session, int sessionWindow, int blockBytesMax, long nowNanos, Effects effects) {
         if (!window.isOpen(nowNanos)) {
@@ -150,8 +150,8 @@ final class BlockSender {
     private int resendRefused(long nowNanos, Effects effects) {
         int onTheWay = 0;
         for (Block block : outstanding.blocks()) {
-            // Blocks that learners have buffered do not count against the window. They are decided and wait for the
-            // refused blocks, so they must not keep the refused blocks from being resent.
+            // Blocks that learners have buffered do not count against the window. A buffered block is decided and waits
+            // for the refused blocks, so it must not keep the refused blocks from being resent.
             onTheWay += block.waiting || block.buffered ? 0 : block.count - block.delivered;
         }
         refusedWait = false;

@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Client implements Role {
 
-    /** How long to wait before a new learner is started, after the former learner had to stop. */
+    /** If the client's learner has to stop, the client waits this long before it starts a new learner. */
     private static final long LEARNER_RESTART_NANOS = 1_000_000_000L;
 
     private final ClientSettings settings;
@@ -332,7 +332,7 @@ public final class Client implements Role {
 
     private void restartLearner(long nowNanos) {
         learnerRestartNanos = Long.MAX_VALUE;
-        // The client has sent nothing while it had no learner, so that time must not count as the proposer's silence.
+        // The client has sent nothing while it had no learner. That time must not count as the proposer's silence.
         proposers.onAnswer(nowNanos);
         learner = newLearner();
         if (memberships != null) {

@@ -24,7 +24,7 @@ public sealed interface ClientOutput extends Output {
      * @param instance the instance that delivered them
      * @param firstIndex the first value's index among the deliveries of that instance, from 0. The other values have
      *     the following indexes. The index is below 0 if it is unknown. That happens when other clients' values come
-     *     first in the instance, and no learner reported their count
+     *     first in the instance, and no learner reported how many such values there are
      * @param latencyNanos the time from the submit call to now, in nanoseconds
      */
     record Decided(int lane, long firstSerial, int count, long instance, int firstIndex, long latencyNanos)

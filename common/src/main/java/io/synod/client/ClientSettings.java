@@ -15,11 +15,11 @@ import io.synod.role.SettingRange;
  * @param proposer the id of the proposer to begin with
  * @param lanes how many sessions to have at once; each session belongs to a lane, which has its own order of values and
  *     its own window
- * @param window the most values of a lane that are sent but not yet delivered; this limit must not exceed the window of
- *     {@link SessionLimits#FLOOR}
- * @param windowBytes the most bytes of a lane that are sent but not yet delivered; one block may exceed this limit
- * @param queueValuesMax the most values of a lane that may wait for room in the window
- * @param queueBytesMax the most bytes of a lane that may wait for room; a single value may exceed this limit
+ * @param window how many values each lane may have in flight (sent but not yet delivered); this limit must not exceed
+ *     the window of {@link SessionLimits#FLOOR}
+ * @param windowBytes how many bytes each lane may have in flight; one block may exceed this limit
+ * @param queueValuesMax how many values may wait in each lane for room in the window
+ * @param queueBytesMax how many bytes may wait in each lane for room; a single value may exceed this limit
  * @param blockBytesMax how many bytes a block of several values may have, so that its message fits into a datagram;
  *     links allow {@linkplain io.synod.role.Links#batchBytes larger blocks}
  * @param valueBytesMax how many bytes a value may have
@@ -28,8 +28,8 @@ import io.synod.role.SettingRange;
  *     {@link Long#MAX_VALUE} for no limit
  * @param resendNanosMin the shortest time before something is sent again
  * @param resendNanosMax the longest time before something is sent again
- * @param locates whether the client asks one of the cluster's learners for a value's index in its instance, if the
- *     client's own learner cannot know that index. The value's outcome then waits for the answer
+ * @param locates whether the client asks one of the cluster's learners when the client's own learner cannot know a
+ *     value's index within the instance. The value's outcome then waits for the answer
  * @param leaderTimeoutNanos how long a leader may be silent before the proposers elect a new leader
  */
 public record ClientSettings(
@@ -73,7 +73,7 @@ public record ClientSettings(
 
     /**
      * Returns the defaults: one session, a window of 8,192 values, a deadline of 10 s, sessions that stay open when the
-     * client is idle, and resends after 20 ms to 1 s.
+     * client is idle, and a resend timeout of 20 ms to 1 s.
      */
     public static ClientSettings of(ClusterLayout layout, Quorums quorums) {
         return new ClientSettings(
@@ -115,7 +115,7 @@ public record ClientSettings(
                 leaderTimeoutNanos);
     }
 
-    /** Returns a copy with new limits on each lane's values and bytes that are sent but not yet delivered. */
+    /** Returns a copy with new limits on the values and bytes that each lane may have in flight. */
     public ClientSettings withWindow(int values, long bytes) {
         return new ClientSettings(layout, learner, proposer, lanes, values, bytes, queueValuesMax, queueBytesMax,
                 blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax, locates,

@@ -4,9 +4,9 @@ package io.synod.client;
  * The values of a client's counters at one moment. The counters start at 0 when the client starts.
  *
  * @param submitted values that the client took from submit calls
- * @param decided values whose outcome is decided
- * @param refused values whose outcome is refused
- * @param unknown values whose outcome is unknown
+ * @param decided values with the outcome "decided"
+ * @param refused values with the outcome "refused"
+ * @param unknown values with the outcome "unknown"
  * @param late values that were delivered after their outcome had been reported as unknown
  * @param repeated values that the client's learner delivered a second time, which breaks rule S8
  * @param resent values that were sent again; a value counts once for each resend

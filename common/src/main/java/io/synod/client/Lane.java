@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ordered sequence of a client's values, which uses one session at a time. {@link OutstandingValues} keeps the
+ * An ordered sequence of a client's values. A lane uses one session at a time. {@link OutstandingValues} keeps the
  * values, and {@link BlockSender} sends them.
  *
  * <pre>
@@ -147,7 +147,7 @@ final class Lane {
     }
 
     /**
-     * Handles the end of the session, and gives the values that were sent in it their outcomes.
+     * Handles the end of the session. Each value that was sent and still has no outcome gets its outcome now.
      *
      * @param certain whether it is certain that no further value of the session is delivered
      */
@@ -162,7 +162,7 @@ final class Lane {
     }
 
     /**
-     * Refuses the waiting atomic appends to streams, because the client's learner has restarted in another log. No
+     * Refuses the atomic appends that wait to be sent, because the client's learner has restarted in another log. No
      * session is open at that point, so every value without an outcome is still waiting to be sent.
      */
     void onOtherLog(Effects effects) {
@@ -278,7 +278,7 @@ final class Lane {
 
     /**
      * Postpones the resend timer if the oldest block was delayed in the link to the proposer. The block's timeout
-     * begins only when the link has delivered the block.
+     * begins only when the block has reached the proposer.
      */
     private void waitForLink(long nowNanos) {
         Block head = outstanding.blocks().peekFirst();

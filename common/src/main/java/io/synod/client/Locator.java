@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Locator {
 
-    /** The longest time that an outcome waits for a learner to supply its index. */
+    /** The longest time that a value's outcome waits for a learner to supply the value's index. */
     static final long GIVE_UP_NANOS = 400_000_000L;
 
     private static final long WAIT_NANOS_MIN = 5_000_000L;

@@ -14,7 +14,7 @@ final class LossDetector {
         this.resendTimeout = resendTimeout;
     }
 
-    /** Records that a block was seen to be decided for the first time. */
+    /** Records that a block is decided, at the moment when the client first learns of the decision. */
     void onDecided(Block block, long nowNanos) {
         long elapsedNanos = nowNanos - block.lastSentNanos;
         if (block.sends == 1) {

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Outputs the outcomes of a lane in the order of the serials, and counts them. Sometimes the client must ask a learner
  * for a value's index in its instance. That value's outcome and all later outcomes then wait for the answer.
  * {@link Locator} bounds that wait. A value with an idempotency key may have been delivered elsewhere in the log, so
- * its outcome depends on a learner's answer. Other outcomes do not wait for that answer.
+ * its outcome depends on a learner's answer too. But an answer about a key does not hold up the values that have no
+ * key.
  */
 final class Outcomes {
 
@@ -38,9 +39,9 @@ final class Outcomes {
     }
 
     /**
-     * Outputs an outcome as soon as a learner has supplied its index, or the client has stopped asking for the index.
+     * Outputs an outcome as soon as a learner has supplied the missing index, or the client has stopped asking.
      *
-     * @param offset the distance from the value that the question is about to the outcome's first value
+     * @param offset the index of the outcome's first value, minus the index that the question asks for
      */
     void giveLocated(ClientOutput.Decided outcome, Locator.Question question, int offset, Effects effects) {
         deferred.addLast(new Deferred(outcome, question, offset));
@@ -114,10 +115,10 @@ final class Outcomes {
     }
 
     /**
-     * Derives the outcome of a value with a key from the learner's answer, which says where the key's value was
-     * delivered. That instance is compared with the instance in which this value would be delivered if its key were
-     * new. If the answer names the same or an earlier instance, the answer counts. If it names a later instance,
-     * learners have forgotten the key in between, and this value's outcome is unknown.
+     * Returns the outcome of a value that has a key. A learner's answer names the instance in which a value was
+     * delivered under that key. The submitted value has an instance of its own, in which it would be delivered if its
+     * key were new. If the answer names that instance or an earlier one, the answer determines the outcome. If the
+     * answer names a later instance, learners have forgotten the key in between, and the outcome is unknown.
      */
     private ClientOutput judged(Keyed keyed) {
         ClientOutput.Decided outcome = keyed.outcome;

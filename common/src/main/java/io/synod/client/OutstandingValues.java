@@ -23,10 +23,11 @@ final class OutstandingValues {
      * The position of a run, which is a group of consecutive values that are delivered together.
      *
      * @param session the run's session
-     * @param instance the instance in which the run became deliverable, in the order of its session
+     * @param instance the instance in which the run became deliverable. A run is deliverable once its values and the
+     *     session's earlier values are all decided
      * @param firstIndex the index of the run's first value; below 0 if the index is not known
-     * @param question the question about the run that was sent to one of the cluster's learners; null if there was
-     *     nothing to ask
+     * @param question what the client asks one of the cluster's learners about the run; null if there was nothing to
+     *     ask
      */
     record Place(SessionId session, long instance, int firstIndex, Locator.@Nullable Question question) {}
 
@@ -292,8 +293,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Refuses all values in blocks, and reuses their numbers for the next values. The caller must be certain that no
-     * block has reached the log. Even the values whose deadline has not passed are refused.
+     * Refuses all values that are in blocks, and reuses their numbers for the next values. The caller must be certain
+     * that no block has reached the log. Even the values whose deadline has not passed are refused.
      */
     private void withdraw(SessionId session, Effects effects) {
         nextNumber = blocks.getFirst().firstNumber;
@@ -306,8 +307,8 @@ final class OutstandingValues {
 
     /**
      * Gives the values of all blocks their outcomes, because the session has ended. If it is {@code certain} that
-     * nothing more is delivered, the values are refused. Otherwise the outcome of values that may have reached the log
-     * is unknown.
+     * nothing more is delivered, the values are refused. Otherwise a value that may have reached the log gets the
+     * outcome "unknown".
      */
     void endSession(SessionId session, boolean certain, Effects effects) {
         for (Block block : blocks) {
@@ -371,9 +372,9 @@ final class OutstandingValues {
     }
 
     /**
-     * Refuses the waiting atomic appends to streams after the client has changed to another log. An append may name
-     * positions of the former log, and the new log may not support streams (rules T11, T12). Outcomes must keep their
-     * order, so all waiting values before the last append are refused too.
+     * Refuses the atomic appends that wait to be sent, because the client has changed to another log. An append may
+     * name positions of the former log, and the new log may not support streams (rules T11, T12). Outcomes must keep
+     * their order, so all waiting values before the last append are refused too.
      */
     void refuseWaitingAppends(Effects effects) {
         long endSerial = 0;

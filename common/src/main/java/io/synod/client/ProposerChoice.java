@@ -38,8 +38,9 @@ final class ProposerChoice {
 
     /**
      * @param first the id of the proposer to begin with
-     * @param leaderTimeoutNanos the client ignores the leader that a beacon names if the acceptor has not heard that
-     *     leader for this long. The client gives up a silent proposer only after at least half this time
+     * @param leaderTimeoutNanos how long a leader may be silent. If a beacon reports a longer silence, the client
+     *     ignores the leader that the beacon names. The client gives up a silent proposer only after at least half this
+     *     time
      */
     ProposerChoice(ClusterLayout layout, int first, long leaderTimeoutNanos) {
         this.layout = layout;
@@ -76,8 +77,8 @@ final class ProposerChoice {
      * @param bytes how many of the lane's bytes are sent but not yet delivered
      */
     long heldUntilNanos(LinkWait wait, Block block, long answerNanos, long bytes, long nowNanos) {
-        // The bytes must travel from the leader to each acceptor, perhaps all over the same network connection, and
-        // then from one acceptor to the client.
+        // The bytes must travel from the leader to each acceptor, perhaps through a single network connection, and then
+        // from one acceptor to the client.
         long onward = bytes * (layout.acceptors() + 1);
         return links.areUsed() ? wait.dueNanos(links.to(node()), block.lastSentNanos, answerNanos, onward, nowNanos)
                 : nowNanos;
@@ -142,8 +143,8 @@ final class ProposerChoice {
     }
 
     /**
-     * Handles a hint from a proposer that forwarded a {@link Submit} to the leader. That message need not be resent,
-     * and later messages go to the leader.
+     * Handles a hint from a proposer that forwarded a {@link Submit} to the leader. The {@code Submit} need not be
+     * resent, and later messages go to the leader.
      */
     void onHint(int from, int leaderId, long nowNanos) {
         if (!isProposer(leaderId)) {
@@ -185,9 +186,9 @@ final class ProposerChoice {
         boolean first = leaderBallot.equals(Ballot.NONE);
         leaderBallot = ballot;
         leader = ballot.proposerId();
-        // Change to a newly elected leader even if that proposer was silent before, because it did not lead then. If
-        // the new leader is already the chosen proposer, call moveTo anyway to cause a resend. The leader has forgotten
-        // the values that it received before this ballot.
+        // Change to a newly elected leader even if that proposer was silent before. It did not lead during that
+        // silence. If the new leader is already the chosen proposer, call moveTo anyway to cause a resend. The leader
+        // has forgotten the values that it received before this ballot.
         if (leader != current || !first) {
             moveTo(leader, nowNanos);
         }

@@ -19,8 +19,8 @@ public enum RefusalReason {
     MALFORMED,
     /**
      * The value was not sent before its deadline, because no session was open or the window was full. This reason is
-     * also used when the client changes to another log. The client then refuses its waiting appends to streams, and the
-     * values that wait ahead of those appends (rule T11).
+     * also used when the client changes to another log. The client then refuses the atomic appends that wait to be
+     * sent, and the values that wait ahead of those appends (rule T11).
      */
     NOT_SENT,
     /**
@@ -31,8 +31,8 @@ public enum RefusalReason {
     /** A different value was already delivered under the value's idempotency key. */
     KEY_OF_ANOTHER_VALUE,
     /**
-     * The value is an atomic append to streams that could not take effect. Either a condition of the append failed, or
-     * the append could not move a consumer's stored position.
+     * The value is an atomic append to streams, and the append could not take effect. Either a condition of the append
+     * failed, or the append could not move a consumer's stored position.
      */
     CONFLICT,
 

@@ -3,8 +3,8 @@ package io.synod.client;
 import io.synod.role.RoundTripEstimator;
 
 /**
- * Computes how long to wait before a resend. The wait follows the measured time from a send to its delivery, between a
- * lower and an upper bound.
+ * Computes how long to wait before a resend. The wait follows the measured time from a send to its delivery, but stays
+ * between a lower and an upper bound.
  */
 final class ResendTimeout {
 
@@ -21,7 +21,7 @@ final class ResendTimeout {
         this.nanosMax = nanosMax;
     }
 
-    /** Records how long a block that was sent only once took to be delivered. */
+    /** Records the time from a block's send to its delivery. Only blocks that were never resent are measured. */
     void onSample(long rttNanos) {
         roundTrip.onSample(rttNanos);
     }

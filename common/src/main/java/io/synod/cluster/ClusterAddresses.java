@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the cluster's name
  * @param layout which nodes the cluster has for each role
- * @param addresses the address of each configured node, with acceptors first and in the order of the ids
+ * @param addresses the address of each configured node. Acceptors come first, and the nodes of each type are in the
+ *     order of their ids
  */
 public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, PeerAddress> addresses) {
 

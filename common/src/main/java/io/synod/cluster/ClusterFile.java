@@ -44,14 +44,14 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   synod.http.learner-0=127.0.0.1:8800   where a node answers HTTP; by default 1,000 above its UDP port
  *   synod.trimmer=0                       the learner that is asked to trim; learner 0 by default, -1 for none
- *   paxos.security.key-file=client.keys   the file with the keys that this cluster's clients seal with
+ *   paxos.security.key-file=client.keys   the file with the keys that protect the clients' datagrams
  *   synod.token-file=ops.token            the file with the token for HTTP calls to services
  *   synod.ca-file=ca.pem                  the file with the certificates to trust; if set, calls use HTTPS
  * </pre>
  *
- * Relative paths are resolved against the directory of the cluster file. The keys may also come from the same
- * environment variables that a service reads ({@code PAXOS_SECURITY_KEYFILE}, {@code PAXOS_SECURITY_KEYS}). Without a
- * file, the cluster has the default size and uses the default ports of this host.
+ * Relative paths are resolved against the directory of the cluster file. The keys for datagrams may also come from the
+ * same environment variables that a service reads ({@code PAXOS_SECURITY_KEYFILE}, {@code PAXOS_SECURITY_KEYS}).
+ * Without a cluster file, the cluster has the default size and uses the default ports of this host.
  */
 public final class ClusterFile {
 
@@ -86,7 +86,7 @@ public final class ClusterFile {
         this.quorums = addresses.quorums(values.find(QUORUM_PHASE1), values.find(QUORUM_PHASE2));
         this.timing = ClusterTiming.of(values);
         // Only services can fill in a ${...} placeholder. If paxos.cluster.continues has a placeholder, a client
-        // ignores the property. The client then learns from the new log itself which former log is continued.
+        // ignores the property. The client then learns from the present log itself which former log was taken over.
         boolean filledIn = values.named(CONTINUES.name()).stream().anyMatch(Setting::hasPlaceholder);
         this.continuation = filledIn ? null : continuation(values);
         values.named(HTTP).forEach(setting -> http.put(PropertyNames.uniform(setting.name()), httpAddress(setting)));
@@ -108,8 +108,8 @@ public final class ClusterFile {
     }
 
     /**
-     * Reads a file like {@link #read(Path)}, with properties that override those of the file. A relative path in the
-     * overrides is resolved against the file's directory.
+     * Reads a file as {@link #read(Path)} does, and lets the given properties override the file's properties. A
+     * relative path in the overrides is resolved against the file's directory.
      *
      * @throws ConfigurationException if the file and the overrides do not describe a cluster. The message is one line
      *     that names the file
@@ -282,7 +282,7 @@ public final class ClusterFile {
         return timing;
     }
 
-    /** The former logs that the cluster's log continues; null if there are none. */
+    /** The former logs whose instances the cluster's present log has taken over; null if there are none. */
     public @Nullable Continuation continuation() {
         return continuation;
     }
@@ -411,7 +411,7 @@ public final class ClusterFile {
         return text == null || text.isBlank() ? null : seenFromHere(text);
     }
 
-    /** Resolves a path that the cluster file names against the directory of the cluster file. */
+    /** Resolves a path that is written in the cluster file. A relative path begins at that file's directory. */
     private Path seenFromHere(String name) {
         return folder == null ? Path.of(name.strip()) : folder.resolve(name.strip());
     }

@@ -22,8 +22,8 @@ public record ClusterTiming(Duration heartbeatInterval, Duration leaderTimeout, 
     public static final ClusterTiming USUAL = of(new PropertyValues(List.of(), false));
 
     /**
-     * The prefix of the environment variables that set a cluster's times. The variables affect a cluster file only when
-     * that file is written; later changes to them have no effect on it.
+     * The prefix of the environment variables that set a cluster's intervals and timeouts. A cluster file gets the
+     * values that the variables have when the file is written. Later changes to the variables do not affect the file.
      */
     public static final String ENVIRONMENT = "PAXOS_TIMING_";
 

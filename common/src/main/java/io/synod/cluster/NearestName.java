@@ -12,7 +12,7 @@ public final class NearestName {
 
     /**
      * Returns the name with the smallest edit distance from the typed text, or null if even that name is too different.
-     * The largest allowed distance is two or a quarter of the typed text's length, whichever is greater.
+     * The largest allowed distance is a quarter of the typed text's length, but never less than 2.
      */
     public static @Nullable String among(Collection<String> names, String typed) {
         String best = null;

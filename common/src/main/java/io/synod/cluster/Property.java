@@ -3,8 +3,8 @@ package io.synod.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The single declaration of a property. The property's spellings, default, checks and row in
- * {@code docs/configuration.md} all follow from this declaration.
+ * The single declaration of a property. This declaration determines the property's spellings, its default, its checks,
+ * and its row in {@code docs/configuration.md}.
  *
  * @param <T> the type of its values
  * @param name the whole name in its usual spelling, such as {@code paxos.cluster.name}

@@ -22,8 +22,7 @@ public final class PropertyValues {
     /**
      * Creates the values from the settings that were read.
      *
-     * @param refusesPlaceholders whether a value with <code>${...}</code> is refused, because the placeholder was not
-     *     filled in
+     * @param refusesPlaceholders whether to refuse a value that still contains a <code>${...}</code> placeholder
      */
     PropertyValues(Collection<Setting> read, boolean refusesPlaceholders) {
         read.forEach(setting -> settings.put(PropertyNames.uniform(setting.name()), setting));

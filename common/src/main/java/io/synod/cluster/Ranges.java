@@ -23,7 +23,7 @@ public final class Ranges {
         return value;
     }
 
-    /** Checks a size in bytes like {@link #within}, and names the unit in the error message. */
+    /** Checks a size in bytes as {@link #within} does, and names the unit in the error message. */
     public static long bytes(String name, long value, long min, long max) {
         if (value < min || value > max) {
             throw new ConfigurationException(name, value + " bytes", between(min, max) + " bytes");

@@ -25,8 +25,8 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the HTTP calls by which services, commands and applications reach a service. A call carries the token from a
- * file, and uses TLS if certificates to trust are configured. The token file is read for each call, so that the token
+ * Makes the HTTP calls by which services, commands and applications reach a service. A call uses TLS if trusted
+ * certificates are configured. The call's token comes from a file. That file is read again for each call, so the token
  * may change. Thread-safe.
  */
 public final class ServiceCalls {
@@ -234,7 +234,7 @@ public final class ServiceCalls {
     }
 
     /**
-     * Sends a GET request to a path of a service, or a POST request with JSON.
+     * Sends a request to a service's URL path. The request is either a GET, or a POST with a JSON body.
      *
      * @param service the HTTP address of the service
      * @param json the body to post; null for a GET request

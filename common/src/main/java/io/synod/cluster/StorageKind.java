@@ -9,9 +9,6 @@ public enum StorageKind {
      */
     DURABLE,
 
-    /**
-     * In memory. An acceptor that restarts no longer votes in its log, and a learner that restarts fetches the log
-     * again.
-     */
+    /** In memory. After a restart, an acceptor no longer votes in its log, and a learner fetches the log again. */
     MEMORY
 }

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A kind of value that a property has, with its bounds. Each kind accepts the same spellings of a value as Spring Boot
- * does.
+ * A kind of property value, together with the bounds of such values. Each kind accepts the same spellings of a value as
+ * Spring Boot does.
  *
  * @param <T> the Java type of the values
  */
@@ -74,7 +74,7 @@ public sealed interface ValueType<T> {
         }
     }
 
-    /** A whole number of 32 bits from {@code min} to {@code max}. */
+    /** A 32-bit whole number from {@code min} to {@code max}. */
     record Whole(int min, int max) implements ValueType<Integer> {
 
         /**
@@ -88,7 +88,7 @@ public sealed interface ValueType<T> {
         }
     }
 
-    /** A whole number of 64 bits that is at least {@code min}. */
+    /** A 64-bit whole number that is at least {@code min}. */
     record Count(long min) implements ValueType<Long> {
         @Override
         public Long parse(String name, String text) {
@@ -122,9 +122,7 @@ public sealed interface ValueType<T> {
         }
     }
 
-    /**
-     * A duration. It must be above 0, or at least 0 if {@code zeroAllowed} is set. A bare number counts milliseconds.
-     */
+    /** A duration above 0. If {@code zeroAllowed} is set, 0 is accepted too. A bare number counts milliseconds. */
     record Time(boolean zeroAllowed) implements ValueType<Duration> {
 
         private static final Pattern TEXT = Pattern.compile("([+-]?\\d+)(ns|us|ms|s|m|h|d|)");

@@ -30,8 +30,8 @@ public sealed interface AppendOutcome {
     record Conflict(boolean isOfConsumer, String name, Place expected, Place actual) {}
 
     /**
-     * The append could not be checked or carried out, for the reason in {@code obstacle}. It is certainly not in the
-     * log.
+     * The append could not be checked or carried out, for the reason in {@code obstacle}. The append is certainly not
+     * in the log.
      */
     record Impossible(Obstacle obstacle, String message) implements AppendOutcome {}
 

@@ -6,8 +6,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Bounds the bytes that several threads hold together. While the budget is not used up, taking bytes from it costs one
- * atomic operation. Thread-safe.
+ * Limits the total number of bytes that several threads hold. While the budget is not used up, taking bytes from it
+ * costs one atomic operation. Thread-safe.
  */
 public final class ByteBudget {
 
@@ -23,7 +23,7 @@ public final class ByteBudget {
     }
 
     /**
-     * Takes the bytes if they fit into the budget, and returns whether they were taken. While no bytes are taken, a
+     * Takes the bytes if they fit into the budget, and returns whether they were taken. If the whole budget is free, a
      * request of any size succeeds.
      */
     public boolean tryTake(long bytes) {

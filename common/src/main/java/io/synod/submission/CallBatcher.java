@@ -99,7 +99,7 @@ public final class CallBatcher<V> {
         begin(add(command));
     }
 
-    /** Submits a command from another thread, so that this thread's next calls can join the same turn. */
+    /** Lets another thread submit the command, so that the calling thread's next calls can join the same turn. */
     public void callSoon(Command command) {
         Turn gathering = add(command);
         if (gathering != null) {
@@ -192,8 +192,8 @@ public final class CallBatcher<V> {
             return;
         }
         if (isAnyWaiting()) {
-            // The outcomes have just woken the callers. A new thread is scheduled after those callers, so their next
-            // calls join the next turn.
+            // The outcomes have just woken the callers. End the turn on a new thread. That thread is scheduled after
+            // the callers, so their next calls join the next turn.
             Thread.startVirtualThread(() -> turn.complete(null));
         } else {
             turn.complete(null);

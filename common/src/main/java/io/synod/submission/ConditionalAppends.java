@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Submits atomic appends, and finds out the reason when an append is refused. Learners check the conditions of an
  * append against a table that holds only the most recently written streams. So a condition with an old position may
- * fail although its stream is unchanged. Such an append is submitted again with a newer position (rule T6).
+ * fail although its stream is unchanged. This class then submits the append again with a newer position (rule T6).
  * Thread-safe.
  */
 public final class ConditionalAppends {
 
     /**
-     * The first byte of the key that is generated for an append without an idempotency key. Idempotency keys are
-     * printable, so none begins with this byte.
+     * An append without an idempotency key gets a generated key, which begins with this byte. Idempotency keys are
+     * printable, so none of them begins with this byte.
      */
     private static final byte NO_KEY = 2;
 
@@ -42,8 +42,8 @@ public final class ConditionalAppends {
     private static final int EXPLAINING_BYTES_MAX = 64 << 20;
 
     /**
-     * While a thread asks a learner why an append was refused, the append counts against a memory limit. It counts with
-     * the size of its values plus this many bytes.
+     * While a thread asks a learner why an append was refused, the append counts against a memory limit. The amount
+     * counted is the size of the append's values plus this many bytes.
      */
     private static final int EXPLAINING_OVERHEAD_BYTES = 16 << 10;
 
@@ -144,8 +144,9 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Returns whether {@code log} is known to be the cluster's present log. An idle client may not have heard that a
-     * restored log has replaced its log, so the client's log id is trusted only shortly after an append was decided.
+     * Returns whether {@code log} is known to be the cluster's present log. A restore may have replaced the log without
+     * an idle client hearing of it. So the client's log id is trusted only for a short time after an append was
+     * decided.
      */
     private boolean isPresent(LogId log) {
         return log.equals(presentLog.get()) && System.nanoTime() - decidedNanos < FRESH_NANOS;

@@ -6,8 +6,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Decides when an idle consumer should store its position. A consumer is idle while it searches the log and finds no
  * values of its streams. It must still store its position now and then. Otherwise retention would drop the stored
- * position, and the consumer would seem to lag. But storing a position (a move) adds an instance to the log, which puts
- * the other idle consumers behind again. So idle consumers must not keep causing each other to move. Not thread-safe.
+ * position, and the consumer would seem to lag. But storing a position (a move) adds an instance to the log, and that
+ * instance makes the other idle consumers lag again. So idle consumers must not keep causing each other to move. Not
+ * thread-safe.
  */
 public final class ConsumerPace {
 
@@ -46,7 +47,7 @@ public final class ConsumerPace {
 
     /**
      * Records that the consumer has stored its position. While the consumer is idle, each call doubles the wait before
-     * the position is stored again, up to a minute.
+     * the position is stored again. That wait grows to at most a minute.
      *
      * @param isIdle whether the consumer has found no value since it last stored its position
      */

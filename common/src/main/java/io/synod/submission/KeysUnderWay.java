@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The values with an idempotency key that were submitted and have no outcome yet. A later request with the same key and
- * the same value gets the outcome of the first request. A later request with the same key and a different value is
- * refused. Only the event loop's thread may use this class.
+ * Tracks each submitted value that has an idempotency key and no outcome yet. A later request with the same key and the
+ * same value gets the outcome of the first request. A later request with the same key and a different value is refused.
+ * Only the event loop's thread may use this class.
  */
 final class KeysUnderWay {
 

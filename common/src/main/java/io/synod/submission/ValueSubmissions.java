@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes values from any thread to the client, which runs on the event loop's thread and takes all waiting values at
  * once. The values of one thread stay in their order. If too many calls wait, or the client's queue is full, a value is
- * refused and its caller is told at once. A value whose idempotency key is already outstanding here is not submitted
- * again, and its caller gets the outcome of the first value.
+ * refused and its caller is told at once. If an outstanding value here has the same idempotency key as a new value, the
+ * new value is not submitted. Its caller gets the first value's outcome if the two values are equal, and a refusal
+ * otherwise.
  */
 public final class ValueSubmissions implements OutputSink {
 
@@ -58,8 +59,8 @@ public final class ValueSubmissions implements OutputSink {
         private final @Nullable List<ValueKey> keys;
         private final Outcomes outcomes;
         /**
-         * How many of the first values have an outcome, or wait for one in {@code pending} or {@code keyed}. Only the
-         * loop's thread uses this count.
+         * The call's first {@code handled} values have an outcome, or wait for one in {@code pending} or {@code keyed}.
+         * Only the loop's thread uses this count.
          */
         private int handled;
 
@@ -69,7 +70,10 @@ public final class ValueSubmissions implements OutputSink {
             this.outcomes = outcomes;
         }
 
-        /** Counts the values as handled first, so that they get no second outcome if the caller's code throws. */
+        /**
+         * Passes an outcome to the caller. The values are marked as handled beforehand, so that they get no second
+         * outcome if the caller's code throws.
+         */
         void tell(int first, int count, ValueOutcome outcome) {
             handled = Math.max(handled, first + count);
             outcomes.accept(first, count, outcome);
@@ -105,8 +109,8 @@ public final class ValueSubmissions implements OutputSink {
     /** How many calls wait for the event loop. The thread that raises this count from 0 wakes the loop. */
     private final AtomicInteger waiting = new AtomicInteger();
     /**
-     * The calls without keys that still wait for outcomes, in the order in which the client took their values. Only the
-     * loop's thread uses this queue.
+     * The calls that have no keys and still wait for outcomes, in the order in which the client took their values. Only
+     * the loop's thread uses this queue.
      */
     private final ArrayDeque<Pending> pending = new ArrayDeque<>();
     private final KeysUnderWay keyed = new KeysUnderWay();
@@ -118,7 +122,9 @@ public final class ValueSubmissions implements OutputSink {
         this.loop = loop;
     }
 
-    /** Sets the listener that receives the latency of each decided value, in nanoseconds, on the loop's thread. */
+    /**
+     * Sets the listener for the latency of each decided value, in nanoseconds. The listener runs on the loop's thread.
+     */
     public void setLatencyListener(LongConsumer listener) {
         latencyNanos = listener;
     }
@@ -217,7 +223,7 @@ public final class ValueSubmissions implements OutputSink {
                 next.outcomes.accept(0, next.values.size(), why);
             }
             // A submitting thread that finds other calls waiting does not wake the loop. So while the loop runs, this
-            // method repeats until no call waits, or that thread's call would never be answered.
+            // method repeats until no call waits. Otherwise that thread's call would never be answered.
         } while (waiting.addAndGet(-taken) > 0 && !hasEnded(target));
     }
 
@@ -239,11 +245,11 @@ public final class ValueSubmissions implements OutputSink {
                 }
                 take(unkeyed, nowNanos);
                 // A submitting thread that finds other calls waiting does not wake the loop. So this method repeats
-                // until no call waits, or that thread's call would never be taken.
+                // until no call waits. Otherwise that thread's call would never be taken.
             } while (waiting.addAndGet(-taken) > 0);
         } catch (RuntimeException | Error e) {
-            // The exception ends the loop, and end() then answers the values that are queued or outstanding. The values
-            // in between have left the queue but are not outstanding yet, so no other code can answer them.
+            // The exception ends the loop, and end() then answers the values that are queued or outstanding. Some
+            // values have left the queue but are not outstanding yet, and only this code can answer those values.
             ValueOutcome failed = new ValueOutcome.NodeFailed(e.toString());
             unkeyed.forEach(arrival -> arrival.tellUnhandled(failed));
             if (next != null) {
