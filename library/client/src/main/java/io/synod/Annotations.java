@@ -102,7 +102,7 @@ final class Annotations {
             Command command = method.getAnnotation(Command.class);
             boolean isQuery = method.isAnnotationPresent(Query.class);
             boolean isOperation = command != null || isQuery || Modifier.isAbstract(method.getModifiers());
-            // A bridge method has the annotations of the method that it calls, so skip it to avoid a duplicate.
+            // Skip a bridge method to avoid a duplicate: it has the same annotations as the method that it calls.
             if (!isOperation || method.isBridge() || isOfObject(method) || method.getDeclaringClass() == Snapshots.class
                     || method.getDeclaringClass() == Migration.class) {
                 continue;

@@ -8,9 +8,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An atomic append. It consists of values, conditions, and moves that change the stored positions of consumers. Either
- * all these parts take effect at one place in the log, or no part takes effect. An {@code Append} is immutable, so each
- * method returns a new append. The limits on an append are checked when it is {@linkplain Log#append(Append) appended}.
+ * An atomic append. It consists of values, conditions and moves. A move changes the stored position of a consumer.
+ * Either all these parts take effect at one place in the log, or no part takes effect. An {@code Append} is immutable,
+ * so each method returns a new append. The limits on an append are checked when it is
+ * {@linkplain Log#append(Append) appended}.
  *
  * <pre>{@code
  * log.append(Append.of(cancelled).to("booking-17", "show-3").ifUnchanged(history)).join();
@@ -96,8 +97,8 @@ public final class Append<T> {
     }
 
     /**
-     * Adds the condition that the streams of a history have received no value since the history was read. The history
-     * must have been read by the full names of its streams, and not by a prefix such as {@code booking-*}.
+     * Adds the condition that the streams of a history have received no value since the history was read. That read
+     * must have named each stream in full, and not by a prefix such as {@code booking-*}.
      */
     public Append<T> ifUnchanged(History<?> history) {
         if (history.streams().isEmpty()) {

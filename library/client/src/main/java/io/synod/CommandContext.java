@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 
 /**
  * Lets the code of a replicated object read the time and the active version, set timers and emit events. For the same
- * command, every copy of the object gets the same answers. The only exception is {@link #isReplay}. Call these methods
- * only from the object's code, on the thread on which a copy is running that code. Anywhere else they throw
- * {@link IllegalStateException}.
+ * command, every copy of the object gets the same answers. The only exception is {@link #isReplay}. Call the methods of
+ * this class only from the object's code while a copy runs that code, and only on the same thread. Anywhere else the
+ * methods throw {@link IllegalStateException}.
  *
  * <pre>{@code
  * public void hold(String seat, String user) {
@@ -59,8 +59,8 @@ public final class CommandContext {
     }
 
     /**
-     * Returns the number of the active {@link Version}. This process may already run the code of a higher version. That
-     * code must behave like the active version until the higher version is activated.
+     * Returns the number of the active {@link Version}. This process may already run the code of a higher version.
+     * Until the higher version is activated, its code must behave like the active version.
      */
     public static int activeVersion() {
         return scope().activeVersion();
@@ -69,7 +69,7 @@ public final class CommandContext {
     /**
      * Sets a timer that runs a command once at every copy, after a delay that is measured in the log's time. When the
      * timer is due, its command runs before the next command in the log. If no other command comes, the timer's command
-     * still runs within about 100 ms. That needs at least one running copy. Timers are part of the state. Only a
+     * still runs within about 100 ms, provided that at least one copy is running. Timers are part of the state. Only a
      * command or a migration may set a timer.
      *
      * @param key the timer's name. An existing timer with the same key is replaced

@@ -57,8 +57,8 @@ public final class ConflictException extends SynodException {
     }
 
     /**
-     * Writes the conflicts as plain data after the fields. A library that does not know this data skips it, whereas it
-     * would refuse objects of classes that are not serializable in its version.
+     * Writes the conflicts as plain data after the fields. An earlier version of the library skips this data, but would
+     * refuse an object whose class is not serializable in that version.
      */
     private void writeObject(ObjectOutputStream out) throws IOException {
         out.defaultWriteObject();

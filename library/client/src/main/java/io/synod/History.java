@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param streams the names of the streams that were read, including any prefixes such as {@code booking-*}
  * @param next the position up to which the log was searched. The entries include every retained value of the streams
- *     from the start of the read up to this position
+ *     between the position where the read began and this position
  * @param isComplete false if retention has dropped the beginning of the log, so that earlier values of the streams may
  *     be missing
  */

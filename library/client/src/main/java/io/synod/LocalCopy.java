@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One copy of a replicated object that runs without a cluster. It runs calls that are given as bytes, and it saves and
- * restores snapshots.
+ * Runs one copy of a replicated object without a cluster. The copy runs calls that are encoded as bytes, and it saves
+ * and restores snapshots.
  *
  * <p>The version of the object's code is always the active version. The time stands still at the beginning of 1970, so
  * no timer fires. Events are discarded. This class is not thread-safe.
@@ -42,8 +42,8 @@ public final class LocalCopy<T> {
     }
 
     /**
-     * Records the calls that {@code code} makes on the object that it is given, and returns each call as bytes. The
-     * calls do not run, so each of them returns zero, false or null to {@code code}.
+     * Passes a recording proxy to {@code code}, and returns each call on that proxy as bytes. The calls do not run, so
+     * each of them returns zero, false or null to {@code code}.
      *
      * @throws IllegalArgumentException if an argument cannot be stored
      */
@@ -69,8 +69,8 @@ public final class LocalCopy<T> {
     /**
      * Runs a call.
      *
-     * @throws IllegalStateException if this copy does not know the command, or cannot continue after it. Do not run
-     *     another call on this copy after this exception
+     * @throws IllegalStateException if this copy does not know the command, or cannot continue after the command. After
+     *     this exception, do not run another call on this copy
      */
     public Outcome apply(byte[] call) {
         Invocation called = copy.decode(call);

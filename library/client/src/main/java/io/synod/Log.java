@@ -100,7 +100,7 @@ public final class Log<T> {
      * <p>The first call of this method in a process waits until learners have confirmed that the cluster supports
      * streams. A call also waits if there was no atomic append in the last two seconds: a learner must then first check
      * the positions that the append names. If a condition names an old position, the library may have to submit the
-     * append a second time. Values that the same thread appended later can then come first in the log.
+     * append a second time. The append can then end up in the log behind values that the same thread appended later.
      *
      * @return a future of the position of the first value; the other values follow in the same
      *     {@linkplain Position#instance instance}. For an append without values, the future has the position that a
@@ -224,7 +224,7 @@ public final class Log<T> {
     }
 
     /**
-     * Returns a view of the log that has only the values of the given streams.
+     * Returns a view that shows only the log's values that belong to the given streams.
      *
      * @param names up to 16 names of streams. A name that ends in an asterisk is a prefix, and selects all streams
      *     whose names begin with that prefix. Without any name, the view has the whole log
@@ -288,8 +288,8 @@ public final class Log<T> {
 
     /**
      * Returns a reader for the values that are appended from now on. The call waits until the acceptors have reported
-     * where the log ends. If too few acceptors answer within 15 seconds, the call still returns a reader. That reader
-     * begins where a learner's log ends at the time of the first read.
+     * where the log ends. If too few acceptors answer within 15 seconds, the call still returns a reader. On its first
+     * read, that reader begins at the current end of a learner's log.
      */
     public LogReader<T> readNew() {
         appender.submitAll();

@@ -62,8 +62,8 @@ public final class LogConsumer<T> implements AutoCloseable {
      * Passes each value to the handler, until this consumer is closed or the thread is interrupted. The position is
      * stored once a second, and when the consumer is closed. So after a crash, the handler gets the values of the last
      * second again. If the handler throws, this method throws that exception, and the next run begins with the value
-     * that failed. A {@link SynodException} is different: the position is then not stored, so the next run may repeat
-     * values, as it does after a crash.
+     * that failed. But if the exception is a {@link SynodException}, the position is not stored, so the next run may
+     * repeat values, as it does after a crash.
      *
      * @throws ConflictException if another reader or an operator has moved the consumer
      * @throws LogGoneException if retention has dropped the values at the consumer's position

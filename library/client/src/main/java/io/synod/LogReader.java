@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the log from a position onwards, and waits for more values at the end of the log. The values come from a
- * learner, which is a node that keeps the log. If that learner fails, the reader switches to another learner by itself.
- * The reader skips the commands of replicated objects. Only one thread may read, but any thread may call
+ * Reads the log from a position onwards. At the end of the log, the reader waits for more values. The values come from
+ * a learner, which is a node that keeps the log. If that learner fails, the reader switches to another learner by
+ * itself. The reader skips the commands of replicated objects. Only one thread may read, but any thread may call
  * {@link #close}.
  */
 public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {

@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A view of the log that has only the values of some streams. {@link Log#stream} creates the view. Creating a view
- * writes nothing to the log. Thread-safe.
+ * A view that shows only the log's values that belong to some streams. {@link Log#stream} creates the view. Creating a
+ * view writes nothing to the log. Thread-safe.
  */
 public final class LogStream<T> {
 

@@ -12,8 +12,8 @@ public interface Migration {
      * begins with a version above 1.
      *
      * @param from the number of the version that was active
-     * @param to the number of the version that is being activated. This number can be lower than the {@link Version} of
-     *     the object's class. That happens when a process replays an old activation from the log
+     * @param to the number of the version that is being activated. When a process replays an old activation from the
+     *     log, this number can be lower than the {@link Version} of the object's class
      */
     void migrate(int from, int to);
 }

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method of a replicated object's interface that only reads the state. A query runs at one copy, possibly at
- * the same time as other queries, and writes nothing to the log.
+ * Marks a method of a replicated object's interface as a query, which only reads the state. A query runs at one copy,
+ * possibly at the same time as other queries, and writes nothing to the log.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -60,9 +60,9 @@ public final class Replicated<T> implements AutoCloseable {
     }
 
     /**
-     * Returns a proxy for linearizable queries. Such a query sees the effect of every command, from any process, that
-     * returned before the query was called. Queries write nothing to the log, and all queries that wait at the same
-     * time share one request to the acceptors.
+     * Returns a proxy for linearizable queries. If a command returned in any process before such a query was called,
+     * the query sees the command's effect. Queries write nothing to the log, and all queries that wait at the same time
+     * share one request to the acceptors.
      */
     public T read() {
         return read;
@@ -90,8 +90,9 @@ public final class Replicated<T> implements AutoCloseable {
 
     /**
      * Calls one command as {@link #async(Function)} does, but holds the command back briefly so that it can be sent
-     * together with the next command. Use this method when a thread often calls another command right afterwards, as it
-     * does after releasing a lock. The command is held back for 10 to 20 ms at most, and commands keep their order.
+     * together with the next command. Use this method when the same thread often calls another command right
+     * afterwards, for example after releasing a lock. The command is held back for 10 to 20 ms at most, and commands
+     * keep their order.
      */
     public <R> CompletableFuture<R> asyncWithNext(Function<T, R> command) {
         return async(command, Sending.WITH_NEXT);
@@ -162,8 +163,8 @@ public final class Replicated<T> implements AutoCloseable {
 
     /**
      * Activates the version of this process's code, unless that version is already active. The activation takes about
-     * two seconds. During that time, a running copy with older code can prevent the activation. Afterwards, no process
-     * can go back to an older version.
+     * two seconds. During that time, a running copy with older code can prevent the activation. Once the version is
+     * active, no process can go back to an older version.
      *
      * @throws NotActiveException if a running copy has older code, or the migration fails
      * @throws SynodException if the cluster does not answer, or this copy has stopped

@@ -9,8 +9,8 @@ import java.lang.annotation.Target;
 
 /**
  * Names the codec for a type that the library cannot store by itself. Put this annotation on the interface of the
- * replicated object. The codec is used wherever exactly that type is declared. The codec must encode equal values as
- * the same bytes, and must always be able to decode the bytes that its earlier versions wrote.
+ * replicated object. The library uses the codec wherever the declared type is exactly the given type. The codec must
+ * encode equal values as the same bytes, and must always be able to decode the bytes that its earlier versions wrote.
  */
 @Documented
 @Target(ElementType.TYPE)

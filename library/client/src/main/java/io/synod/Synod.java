@@ -192,7 +192,7 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
-     * Describes the copies of replicated objects in this process that have stopped answering calls, temporarily or
+     * Reports which of this process's copies of replicated objects have stopped answering calls, temporarily or
      * permanently. The list has one line for each such copy, with the reason. Closed copies are left out.
      */
     public synchronized List<String> stoppedCopies() {
@@ -220,8 +220,8 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
-     * Closes this connection and its replicated objects, and stops the embedded replica if there is one. The future of
-     * every value that is still waiting for its outcome is completed, normally or with an exception.
+     * Closes this connection and its replicated objects, and stops the embedded replica if there is one. If a value is
+     * still waiting for its outcome, this method completes the value's future, normally or with an exception.
      */
     @Override
     public void close() {

@@ -9,9 +9,10 @@ import java.lang.annotation.Target;
 /**
  * Gives the class of a replicated object a version number. A class without this annotation has version 1.
  *
- * <p>You can add commands and fields to a class without changing the number. Raise the number when you remove a field,
- * a record component, an enum constant, a case of a sealed type or a command. Also raise it to run a {@link Migration}.
- * The log records which version is active. A process whose code has a lower version number cannot run the object.
+ * <p>You can add commands and fields to a class without changing the number. Raise the number when you remove a
+ * command, a field, a record component, an enum constant or a case of a sealed type. Also raise it to run a
+ * {@link Migration}. The log records which version is active. A process whose code has a lower version number cannot
+ * run the object.
  */
 @Documented
 @Target(ElementType.TYPE)

@@ -17,8 +17,8 @@ import java.util.function.LongFunction;
 public final class Lease implements AutoCloseable {
 
     /**
-     * The holder treats its lease as over this much earlier than other processes do, as a fraction of the lease's
-     * length. The margin allows for clocks that run at different speeds.
+     * The safety margin, as a fraction of the lease's length. The lease ends this much earlier for its holder than for
+     * other processes. The margin allows for clocks that run at different speeds.
      */
     private static final double MARGIN = 0.1;
     /** Limits the attempts to confirm a lease, because a lease shorter than a round trip can never be confirmed. */
@@ -48,7 +48,7 @@ public final class Lease implements AutoCloseable {
         extend(sentNanos, leaseMillis);
     }
 
-    /** Returns the length of a lease in whole milliseconds, and refuses a length that has none. */
+    /** Returns the length of a lease in whole milliseconds, and refuses a length below one millisecond. */
     static long millisOf(Duration length) {
         long millis = length.toMillis();
         if (millis < 1) {
@@ -58,8 +58,9 @@ public final class Lease implements AutoCloseable {
     }
 
     /**
-     * Makes the lease last for {@code millis}, less the margin, from the time at which the request or renewal was sent.
-     * Counting from that time is safe, because other processes can only have seen the request or renewal later.
+     * Makes the lease last for {@code millis} minus the margin. The lease counts from the time at which the request or
+     * renewal was sent. Counting from that time is safe, because other processes can only have seen the request or
+     * renewal later.
      */
     private void extend(long sentNanos, long millis) {
         leaseMillis = millis;
@@ -77,8 +78,8 @@ public final class Lease implements AutoCloseable {
     }
 
     /**
-     * Returns the fencing number, which is higher than the number of every earlier holder of any lock in the same set
-     * of locks. Send the number with each request to the resource that the lock protects. The resource should refuse a
+     * Returns the fencing number, which is higher than every earlier fencing number of any lock in the same set of
+     * locks. Send the number with each request to the resource that the lock protects. The resource should refuse a
      * request if the resource has already seen a higher number. Then a holder that was paused for longer than its lease
      * can do no harm.
      */
@@ -87,7 +88,8 @@ public final class Lease implements AutoCloseable {
     }
 
     /**
-     * Returns whether the lease is known to be over, because it was closed or the cluster reported the lock as lost.
+     * Returns whether the lease is known to be over: either the lease was closed, or the cluster reported the lock as
+     * lost.
      */
     public boolean isOver() {
         return over;
@@ -201,9 +203,9 @@ public final class Lease implements AutoCloseable {
     }
 
     /**
-     * Records the lease length that is about to be sent, and returns the value of {@link #term} for that renewal. A
-     * shorter lease takes effect here before it is sent, because other processes may see the renewal even if this
-     * process never gets the answer.
+     * Records the lease length that is about to be sent, and returns the value of {@link #term} for that renewal. If
+     * the renewal shortens the lease, this process applies the shorter lease before sending the renewal, because other
+     * processes may see the renewal even if this process never gets the answer.
      */
     private synchronized long beginTerm(long sentNanos, long millis) {
         if (millis == leaseMillis) {

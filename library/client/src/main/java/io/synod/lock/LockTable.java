@@ -24,7 +24,8 @@ interface LockTable {
 
     /**
      * Grants a free lock and returns the fencing number, or returns 0 if the lock is held. If the lock is held and
-     * {@code waits} is true, the request joins the lock's queue until it is granted or {@link #leave} removes it.
+     * {@code waits} is true, the request waits in the lock's queue until the request gets the lock or {@link #leave}
+     * removes the request.
      */
     @Command
     long acquire(String key, long process, long number, long leaseMillis, boolean waits);
@@ -45,8 +46,9 @@ interface LockTable {
     long leave(String key, long process, long number);
 
     /**
-     * Takes the lock from a holder whose lease has run out, and returns whether the lock was taken. If the holder has
-     * renewed the lock meanwhile, its count of renewals differs from {@code renewals}, and it keeps the lock.
+     * Takes the lock from a holder whose lease has run out, and returns whether the holder lost the lock. If the holder
+     * has renewed the lock meanwhile, the count of renewals differs from {@code renewals}, and the holder keeps the
+     * lock.
      */
     @Command
     boolean expire(String key, long fence, long renewals);

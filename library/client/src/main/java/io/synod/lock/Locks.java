@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Named locks, each of which is held by at most one process at a time. Waiting callers get a lock in the order in which
  * they asked for it. Thread-safe.
  *
- * <p>Each lock is a lease, so a process that ends or hangs loses its locks. A waiting process takes a lock over when it
- * has seen no renewal for the length of the lease. The waiting process measures that time with its own clock. If the
- * last renewal came before the process started, the process uses the log's time instead.
+ * <p>Each lock is a lease, so a process that ends or hangs loses its locks. When a waiting process has seen no renewal
+ * for the length of the lease, it takes the lock from the holder. The waiting process measures that time with its own
+ * clock. If the last renewal came before the waiting process started, that process uses the log's time instead.
  *
  * <pre>{@code
  * Locks locks = new Locks(synod, "locks");
@@ -154,7 +154,10 @@ public final class Locks implements AutoCloseable {
         }
     }
 
-    /** Withdraws a request that may be in the log, so that other processes need not wait for its lease to run out. */
+    /**
+     * Withdraws a request that may be in the log. Otherwise the request could get the lock, and other processes would
+     * have to wait for the lease to run out.
+     */
     private void withdraw(String key, long number) {
         try {
             var unused = replicated.async(table -> table.leave(key, process, number)).thenAccept(fence -> {
@@ -198,7 +201,7 @@ public final class Locks implements AutoCloseable {
                 return holder.fence();
             }
             if (!replicated.local().isWaiting(key, process, number)) {
-                // This copy may have missed the grant by loading a snapshot. If so, leave returns the fencing number.
+                // A copy that loads a snapshot can miss the grant. In that case leave() returns the fencing number.
                 return table().leave(key, process, number);
             }
         }
@@ -237,7 +240,7 @@ public final class Locks implements AutoCloseable {
         return 0;
     }
 
-    /** Renews each lease that is due for an automatic renewal, which is after a third of the lease's length. */
+    /** Sends the automatic renewals that are due. A renewal is due after a third of the lease's length. */
     private void renewAll() {
         for (Lease lease : held) {
             lease.renewIfDue(millis -> renew(lease, millis));

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class LocksInMemory implements LockTable {
 
     /**
-     * Is notified when a lock passes to a waiting request. The listener runs on the thread that runs commands, so it
-     * must not block.
+     * A listener that is called when a lock passes to a waiting request. The listener runs on the thread that runs
+     * commands, so it must not block.
      */
     @FunctionalInterface
     interface Listener {

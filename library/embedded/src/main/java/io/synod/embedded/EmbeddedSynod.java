@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * try (Synod synod = EmbeddedSynod.member(1, "a:7500,b:7500,c:7500").directory(dir).keyFile(keys).start()) { ... }
  * }</pre>
  *
- * <p>The replica logs through {@link System.Logger}, under {@code io.synod}. Any thread may call these methods.
+ * <p>The replica writes diagnostic messages through {@link System.Logger}, under {@code io.synod}. Any thread may call
+ * the methods of this class.
  */
 public final class EmbeddedSynod {
 
@@ -43,8 +44,8 @@ public final class EmbeddedSynod {
     }
 
     /**
-     * Starts a single node for tests, which listens on no port and writes nothing to disk. The node keeps the newest 64
-     * MB of the log in memory.
+     * Starts a single node for tests. The node listens on no port and writes nothing to disk. It keeps the newest 64 MB
+     * of the log in memory.
      */
     public static Synod inMemory() {
         return single().inMemory().start();
@@ -57,8 +58,9 @@ public final class EmbeddedSynod {
 
     /**
      * Returns a builder for a member of a cluster. The member receives datagrams at its own address in the list, and
-     * serves HTTP at that port plus 1,000. A single node can grow into a cluster: give its directory to a member, and
-     * the cluster continues that node's log. The other members then join as soon as they are all running.
+     * serves HTTP at that port plus 1,000. A single node can grow into a cluster: start member 0 on the single node's
+     * directory, and the cluster takes over that node's log. The other members then join as soon as they are all
+     * running.
      *
      * @param id the member's index in the list, from 0. Only member 0 can use the directory of a former single node
      * @param members the {@code host:port} of all members, separated by commas. Every member must get the same list
@@ -83,7 +85,7 @@ public final class EmbeddedSynod {
         }
 
         /**
-         * Sets the directory in which the node keeps its stores, in the subdirectories {@code acceptor} and
+         * Sets the node's directory. The node keeps its stores in the subdirectories {@code acceptor} and
          * {@code learner}. Each node needs a directory of its own.
          */
         public Builder directory(Path path) {
@@ -101,8 +103,8 @@ public final class EmbeddedSynod {
         }
 
         /**
-         * Sets the file with the cluster's keys, which encrypt and authenticate datagrams. A member needs this file
-         * unless it uses only the loopback interface.
+         * Sets the file with the cluster's keys, which encrypt and authenticate datagrams. Unless a member uses only
+         * the loopback interface, it needs this file.
          */
         public Builder keyFile(Path file) {
             return property(PaxosProperties.KEY_FILE.name(), file.toString());
@@ -144,8 +146,8 @@ public final class EmbeddedSynod {
 
         /**
          * Starts the node. The call does not wait for other members. If other members are down, each later call on the
-         * returned {@code Synod} waits for them until its deadline. If the disk is too full to open the stores, this
-         * call logs the problem, and waits until there is room or the thread is interrupted.
+         * returned {@code Synod} waits for them until that call's deadline. If the disk is too full to open the stores,
+         * {@code start} logs the problem, and waits until there is room or the thread is interrupted.
          *
          * @throws SynodException if the node cannot start. The message names the cause in one line, and nothing is left
          *     open

@@ -36,7 +36,7 @@ final class HeaderPatterns {
     private final List<String> patterns;
 
     /**
-     * Creates a selection from header names, in which an asterisk matches any characters.
+     * Creates a selection from header names. An asterisk in a name matches any characters.
      *
      * @throws IllegalArgumentException if a pattern is the name of a header that is never copied
      */

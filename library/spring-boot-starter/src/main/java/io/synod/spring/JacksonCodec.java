@@ -25,7 +25,7 @@ public final class JacksonCodec<T> implements Codec<T> {
 
     private JacksonCodec(ObjectMapper mapper, JavaType type) {
         this.reader = mapper.readerFor(type);
-        // A writer for a class without type information would leave out the properties of its subclasses.
+        // If a class has no type information, a writer for that class would leave out the properties of subclasses.
         this.writer = type.isContainerType() || type.hasGenericTypes() ? mapper.writerFor(type) : mapper.writer();
         this.type = type;
     }

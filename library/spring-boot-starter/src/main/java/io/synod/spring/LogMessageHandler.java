@@ -29,9 +29,9 @@ import org.springframework.util.MimeType;
  * also works with a cluster that does not support streams.
  *
  * <p>If the application asks for streams or headers, the adapter also copies the tracing headers {@code traceparent}
- * and {@code tracestate} to the value. The exception is a message that has an idempotency key. A repeat of such a
- * message usually belongs to another tracing span, so its tracing headers differ. The log would then treat the repeat
- * as a different value.
+ * and {@code tracestate} to the value. It does not copy them from a message that has an idempotency key. A repeat of
+ * such a message usually belongs to another tracing span, so its tracing headers differ. If those headers were copied,
+ * the log would treat the repeat as a different value.
  */
 public final class LogMessageHandler<T> extends AbstractMessageHandler {
 

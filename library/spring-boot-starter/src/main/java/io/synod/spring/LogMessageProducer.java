@@ -24,7 +24,7 @@ import org.springframework.messaging.Message;
  *
  * <p>The adapter never skips a value. If a handler, the codec, the metadata store or the cluster fails, the adapter
  * logs the failure and shows it in the application's health. It then tries the same value again, after a wait that
- * grows to ten seconds. An error channel changes this for failures of a handler: the failed message goes to the error
+ * grows to ten seconds. But if a handler fails and the adapter has an error channel, the failed message goes to that
  * channel, and the adapter continues with the next value.
  */
 public final class LogMessageProducer<T> extends MessageProducerSupport implements HealthPart {
@@ -33,8 +33,8 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     public static final String POSITION = "synod_position";
 
     /**
-     * The header with the log's time when a value was appended, as an {@link Instant}. The header is absent if the
-     * value has no time.
+     * The header that says when a value was appended. It holds the log's time as an {@link Instant}. The header is
+     * absent if the value has no time.
      */
     public static final String TIME = "synod_time";
 
@@ -107,7 +107,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     }
 
     /**
-     * Selects the headers of a value that are copied to its message. The headers {@code traceparent} and
+     * Selects which headers of a value are copied to the value's message. The headers {@code traceparent} and
      * {@code tracestate} are always copied. Headers that control a flow, such as {@code replyChannel}, are never
      * copied. The message header {@link #RECEIVED_HEADERS} holds all headers of the value in any case.
      *
@@ -271,7 +271,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
                 bookmark.move(stored, next);
             } catch (ConflictException e) {
                 // An operator or another reader has moved the consumer. Or this adapter moved it earlier, and never
-                // learned that the move succeeded. The position in the log counts, so load that position again.
+                // learned that the move succeeded. The position that the log stores is authoritative, so load it again.
                 next = null;
                 isStored = true;
                 throw e;

@@ -7,7 +7,7 @@ import org.springframework.boot.autoconfigure.service.connection.ConnectionDetai
 
 /**
  * Describes how to reach a cluster of services. A bean of this type, such as one from a service connection, overrides
- * all properties of the application that name a cluster.
+ * all application properties that name a cluster.
  */
 public interface SynodConnectionDetails extends ConnectionDetails {
 

@@ -11,9 +11,9 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * Reports the health of the connection to the cluster. The status is down if a copy of a replicated object or a channel
- * adapter has failed. Otherwise the status is up if the cluster reports where the log ends. That report needs a quorum
- * of acceptors. Warnings of copies appear as details, and do not change the status.
+ * Reports the health of the connection to the cluster. The status is down if a channel adapter or a copy of a
+ * replicated object has failed. If none has failed, the status is up provided that the cluster reports where the log
+ * ends. That report needs a quorum of acceptors. Warnings about copies appear as details, and do not change the status.
  */
 final class SynodHealthIndicator extends AbstractHealthIndicator {
 

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.integration.support.locks.DistributedLock;
 
 /**
- * A reentrant lock that only one thread among all processes can hold at a time. When the holding thread calls a lock
- * method again, the call checks that the lock has not been lost meanwhile. If the lock was lost and is free, the call
- * acquires the lock again.
+ * A reentrant lock that only one thread among all processes can hold at a time. When the holding thread locks again,
+ * the call checks that the lock has not been lost meanwhile. If the lock was lost and is free, the call acquires the
+ * lock again.
  */
 public final class SynodLock implements DistributedLock {
 
@@ -136,9 +136,9 @@ public final class SynodLock implements DistributedLock {
     }
 
     /**
-     * Releases all of this thread's reentrant holds on the lock if the lease has run out. Spring Integration's leader
-     * initiator needs this, because it does not call {@link #unlock} after a failed attempt to lock again. Its old
-     * holds would otherwise remain, and it could never release the lock after its next election.
+     * If the lease has run out, releases all of this thread's reentrant holds on the lock. When Spring Integration's
+     * leader initiator tries to lock again and fails, it does not call {@link #unlock}. Without this method, the
+     * initiator's old holds would remain, and the initiator could never release the lock after its next election.
      */
     private void giveUpIfLost() {
         if (!here.isHeldByCurrentThread()) {
@@ -166,10 +166,10 @@ public final class SynodLock implements DistributedLock {
 
     /**
      * Returns whether this process still holds the lock. This method renews a lease that has run out. It also renews a
-     * lease that ends soon, if the lease would end within {@code wait}. That argument also limits how long the method
-     * waits for the cluster's answer. Spring Integration's leader initiator locks again at each heartbeat, and so runs
-     * this check. A leader that is cut off therefore notices the loss of the lock before another process can get the
-     * lock.
+     * lease that ends both soon (see {@link #SOON_PARTS}) and within {@code wait}. The argument {@code wait} also
+     * limits how long the method waits for the cluster's answer. Spring Integration's leader initiator locks again at
+     * each heartbeat, and so runs this check. A leader that is cut off therefore notices the loss of the lock before
+     * another process can get the lock.
      */
     private static boolean isStillHeld(Lease before, Duration wait, Duration timeToLive) throws InterruptedException {
         Duration soon = timeToLive.dividedBy(SOON_PARTS);
@@ -232,8 +232,8 @@ public final class SynodLock implements DistributedLock {
     }
 
     /**
-     * Returns the fencing number, which is higher than the number of every earlier holder. The resource that the lock
-     * protects should refuse a request if the resource has already seen a higher number.
+     * Returns the fencing number, which is higher than the fencing numbers of all earlier holders. The resource that
+     * the lock protects should refuse a request if the resource has already seen a higher number.
      *
      * @throws IllegalMonitorStateException if this thread does not hold the lock
      */

@@ -52,8 +52,8 @@ public final class SynodLockRegistry implements RenewableLockRegistry<SynodLock>
     }
 
     /**
-     * Renews the lock for a key. The lock then lasts for another full lease of this registry, counted from now. The
-     * calling thread must hold the lock.
+     * Renews the lock for a key. The lock then lasts for this registry's full lease time, counted from now. The calling
+     * thread must hold the lock.
      */
     @Override
     public void renewLock(Object key) {

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tests an application's replicated object in a simulated cluster. The simulation runs in a plain unit test, and needs
- * no other process, no container and no network. Several copies run the same commands. Meanwhile the simulation kills
- * copies, takes and restores snapshots, repeats commands, and advances the time for timers. A seed determines all
- * random choices of a run.
+ * no other process, no container and no network. Several copies of the object run the same commands. Meanwhile the
+ * simulation kills copies, takes and restores snapshots, repeats commands, and advances the time for timers. A seed
+ * determines all random choices of a run.
  *
  * {@snippet :
  * @Test
@@ -75,9 +75,9 @@ public final class CopySimulation<T> {
     /**
      * Adds a kind of call. The simulation chooses each kind with the same probability.
      *
-     * @param kind calls one or more methods on the object that it is given, and draws their arguments from the random
-     *     generator that it is given. The calls are only recorded at that moment, so each call returns zero, false or
-     *     null
+     * @param kind a function that receives the object and a random generator. The function calls one or more methods on
+     *     the object, and draws their arguments from the generator. The simulation records these calls and runs them
+     *     later, so inside the function each call returns zero, false or null
      */
     public CopySimulation<T> calls(BiConsumer<? super T, ? super Random> kind) {
         calls.add(kind);
@@ -86,8 +86,8 @@ public final class CopySimulation<T> {
 
     /**
      * Makes each run simulate a rollout from an earlier version of the object. A run begins with the earlier version.
-     * Copies are then upgraded and rolled back one at a time, until this version is activated. Each version makes its
-     * own kinds of calls, and a call that the active version does not have is refused.
+     * Copies are then upgraded and rolled back one at a time, until the newer version is activated. Each version makes
+     * its own kinds of calls, and a call that the active version does not have is refused.
      *
      * @param earlier the simulation that describes the earlier version and its calls. Its seeds are ignored
      */

@@ -38,9 +38,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A cluster in containers with a network of its own, for tests that need a real cluster. Use it to test applications
- * that submit or read values, and to see how they behave when parts of the cluster fail. Nodes have the same names as
- * in docker-compose.yml, such as {@code acceptor-0}. Each node can be killed, restarted, cut off or replaced.
+ * A real cluster for tests. It runs in containers and has a network of its own. Use it to test applications that submit
+ * or read values, and to see how they behave when parts of the cluster fail. Nodes have the same names as in
+ * docker-compose.yml, such as {@code acceptor-0}. Each node can be killed, restarted, cut off or replaced.
  *
  * <p>HTTP ports are mapped to this host. UDP ports are not mapped, so values are submitted through a client-service,
  * which is a node that takes values over HTTP. Datagrams are encrypted and authenticated with a key that only this
@@ -192,7 +192,7 @@ public final class SynodCluster implements AutoCloseable {
     }
 
     /**
-     * Returns the token for HTTP calls, which has the role of an operator. Send it in the header
+     * Returns the token for HTTP calls. The token has the role of an operator. Send the token in the header
      * {@code Authorization: Bearer TOKEN}.
      */
     public String token() {
@@ -291,7 +291,7 @@ public final class SynodCluster implements AutoCloseable {
 
     /**
      * Returns the state that a node shows for one of its roles at {@code /actuator/paxos}. If the node does not answer,
-     * the result is Jackson's missing node.
+     * the result is Jackson's {@code MissingNode}.
      */
     public JsonNode state(String node, String role) {
         try {
@@ -349,7 +349,10 @@ public final class SynodCluster implements AutoCloseable {
         awaitAlive(node);
     }
 
-    /** Replaces a node with a new container that has an empty volume, and waits until its liveness check passes. */
+    /**
+     * Replaces a node's container with a new one that has an empty volume, and waits until the node's liveness check
+     * passes.
+     */
     public void replace(String node) {
         GenericContainer<?> container = container(node);
         container.stop();

@@ -19,9 +19,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A fresh cluster inside the test's process, whose members can be killed, paused and cut off. The cluster opens no
- * port, so any number of clusters can run side by side. Its members are real replicas. Their stores are in a temporary
- * directory, which {@link #close} deletes. Members are numbered from 0, and a method throws
+ * A fresh cluster inside the test's process. The test can kill, pause and cut off the cluster's members. The cluster
+ * opens no port, so any number of clusters can run side by side. Its members are real replicas. Their stores are in a
+ * temporary directory, which {@link #close} deletes. Members are numbered from 0, and a method throws
  * {@link IllegalArgumentException} for a number that no member has. Thread-safe.
  *
  * <p>{@link SynodTest} gives such a cluster to each JUnit test, and {@link AutoConfigureSynod} gives one to a Spring
@@ -126,8 +126,8 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Partitions the network. The given members, and their clients from {@link #connectBeside}, are cut off from all
-     * other members and clients. This partition replaces any earlier partition.
+     * Partitions the network. One side has the given members and the clients that {@link #connectBeside} has tied to
+     * them. The other side has all other members and clients. This partition replaces any earlier partition.
      */
     public void partition(int... members) {
         replicas.partition(IntStream.of(members).boxed().collect(Collectors.toSet()));
