@@ -262,7 +262,7 @@ final class OutstandingValues {
         return count;
     }
 
-    /** Gives an outcome to every value that was submitted at or before {@code beforeNanos}. */
+    /** Stops waiting for the values that were submitted at or before {@code beforeNanos}, and reports outcomes. */
     void expire(long beforeNanos, SessionId session, Effects effects) {
         if (oldestNanos() > beforeNanos) {
             return;

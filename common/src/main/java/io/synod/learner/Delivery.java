@@ -35,7 +35,8 @@ final class Delivery {
 
     /**
      * @param recovered what the learner's store remembers
-     * @param reports is notified of each delivered instance; {@code trim} is notified too
+     * @param reports the reporter, which is notified of each delivered instance
+     * @param trim the trim requester, which is notified of each delivered instance
      */
     Delivery(LearnerSettings settings, LearnerRecovery recovered, Reports reports, TrimRequester trim,
             LearnerRules rules) {

@@ -17,7 +17,7 @@ final class ChallengeLimiter {
     private final long[] incarnations = new long[SLOTS];
     private final long[] challengedNanos = new long[SLOTS];
 
-    /** Returns whether an incarnation was not challenged within {@code intervalNanos}. */
+    /** Returns true unless the incarnation was challenged in the last {@code intervalNanos}. */
     boolean mayChallenge(NodeType type, int id, long incarnation, long nowNanos, long intervalNanos) {
         long hash = hashOf(type, id, incarnation);
         int slot = slotOf(hash);
