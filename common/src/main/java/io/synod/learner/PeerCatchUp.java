@@ -86,7 +86,8 @@ final class PeerCatchUp {
         for (int acceptor = 0; acceptor < settings.layout().acceptors(); acceptor++) {
             trimmed |= acceptors.trimPoint(acceptor) >= next;
             boolean voted = (voters & (1 << acceptor)) != 0;
-            boolean able = acceptors.mayHave(acceptor, next) && (voted || maySendVote(acceptor, nowNanos));
+            boolean able = acceptors.mayHave(acceptor, next)
+                    && (voted ? maySendBatch(acceptor, nowNanos) : maySendVote(acceptor, nowNanos));
             mayShow += able ? 1 : 0;
             mayVote += able && !voted ? 1 : 0;
         }
@@ -105,8 +106,20 @@ final class PeerCatchUp {
      * silent.
      */
     private boolean maySendVote(int acceptor, long nowNanos) {
-        boolean hasNoOtherSource = !settings.catchUp() && !settings.ownSessions();
-        return !(repair.hasAskedOften() && (!hasNoOtherSource || acceptors.speaks(acceptor, nowNanos)));
+        return !(repair.hasAskedOften() && (hasOtherSource() || acceptors.speaks(acceptor, nowNanos)));
+    }
+
+    /**
+     * Whether an acceptor that has voted may still send the batch. An acceptor that is heard is always awaited, because
+     * a large batch can take long on a slow network. A silent acceptor may have died after its vote, so the learner
+     * stops expecting the batch after many unanswered requests, unless the learner has no other source.
+     */
+    private boolean maySendBatch(int acceptor, long nowNanos) {
+        return !repair.hasAskedOften() || acceptors.speaks(acceptor, nowNanos) || !hasOtherSource();
+    }
+
+    private boolean hasOtherSource() {
+        return settings.catchUp() || settings.ownSessions();
     }
 
     /**

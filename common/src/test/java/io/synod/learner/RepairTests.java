@@ -207,6 +207,46 @@ class RepairTests {
     }
 
     @Test
+    void aLearnerTurnsToAPeerIfOnlyASilentAcceptorHasTheDecidedBatch() {
+        LearnerHarness waiting = withoutBatchOfAcceptorZero(LearnerHarness.settings(3, 2).withCatchUp(true), false);
+
+        assertThat(waiting.outputs(LearnerNotice.PeerNeeded.class)).extracting(LearnerNotice.PeerNeeded::next)
+                .containsExactly(1L);
+    }
+
+    @Test
+    void aClientGivesUpIfOnlyASilentAcceptorHasTheDecidedBatch() {
+        LearnerHarness waiting = withoutBatchOfAcceptorZero(LearnerHarness.clientSettings(3), false);
+
+        assertThat(waiting.outputs(LearnerStopped.class)).extracting(LearnerStopped::reason)
+                .containsExactly(LearnerStopped.Reason.BELOW_TRIM);
+    }
+
+    @Test
+    void theDecidedBatchIsAwaitedIfItsAcceptorSpeaksOrNobodyElseCanSupplyIt() {
+        for (LearnerHarness waiting : List.of(withoutBatchOfAcceptorZero(LearnerHarness.clientSettings(3), true),
+                withoutBatchOfAcceptorZero(LearnerHarness.settings(3, 1), false))) {
+            waiting.value(0, 1, 1, VALUE).round();
+
+            assertThat(waiting.outputs(LearnerStopped.class)).isEmpty();
+            assertThat(waiting.learner.delivered()).isEqualTo(1);
+        }
+    }
+
+    /** Acceptors 0 and 2 decide instance 1, whose batch does not arrive. Acceptors 1 and 2 then trim the instance. */
+    private static LearnerHarness withoutBatchOfAcceptorZero(LearnerSettings settings, boolean zeroSpeaks) {
+        LearnerHarness waiting = new LearnerHarness(settings).start().register(0);
+        waiting.vote(0, 1, 1, VALUE).vote(2, 1, 1, VALUE).round();
+        for (int i = 0; i < 200; i++) {
+            if (zeroSpeaks) {
+                waiting.beacon(0, 1, 0);
+            }
+            waiting.beacon(1, 1, 1).beacon(2, 1, 1).round().pass(50 * MILLIS);
+        }
+        return waiting;
+    }
+
+    @Test
     void anAcceptorThatLostItsStoreShowsNothing() {
         harness.from(
                 harness.settings.layout().acceptor(0),
