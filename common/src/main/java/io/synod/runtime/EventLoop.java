@@ -106,10 +106,18 @@ public final class EventLoop implements Runnable, CommitReports {
         this.lastRoundNanos = nanoClock.getAsLong();
     }
 
-    /** Opens the transport and runs the loop on a new daemon thread. */
+    /**
+     * Opens the transport and runs the loop on a new daemon thread.
+     *
+     * @throws IllegalStateException if the loop was already started or stopped
+     */
     public void start(String threadName) throws IOException {
-        transport.open();
-        Thread loopThread = new Thread(this, threadName);
+        if (state.get() == State.NEW) {
+            transport.open();
+        }
+        // The state changes on the calling thread, so that an immediate stop() cannot overtake the new thread.
+        markRunning();
+        Thread loopThread = new Thread(this::startAndDrive, threadName);
         loopThread.setDaemon(true);
         threads.add(loopThread);
         loopThread.start();
@@ -121,9 +129,17 @@ public final class EventLoop implements Runnable, CommitReports {
      */
     @Override
     public void run() {
+        markRunning();
+        startAndDrive();
+    }
+
+    private void markRunning() {
         if (!state.compareAndSet(State.NEW, State.RUNNING)) {
             throw new IllegalStateException("a loop runs once; this one is " + state.get());
         }
+    }
+
+    private void startAndDrive() {
         ownership.begin();
         try {
             roundNanos = nanoClock.getAsLong();

@@ -128,6 +128,16 @@ class EventLoopTests {
     }
 
     @Test
+    void aLoopThatIsStoppedRightAfterItsStartEndsInOrder() throws Exception {
+        loop.start("test-loop");
+        loop.stop();
+
+        assertThat(loop.awaitEnd(PATIENCE_NANOS)).isTrue();
+        assertThat(said).containsExactly("start", "stop");
+        assertThatThrownBy(() -> loop.start("test-loop")).hasMessage("a loop runs once; this one is STOPPED");
+    }
+
+    @Test
     void whatATaskRecordsIsCarriedOut() throws Exception {
         loop.start("test-loop");
         assertThat(next()).isEqualTo("start");
