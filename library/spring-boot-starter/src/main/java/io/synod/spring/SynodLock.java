@@ -87,11 +87,17 @@ public final class SynodLock implements DistributedLock {
 
     @Override
     public boolean tryLock() {
+        // An earlier interrupt must not make a free lock look taken, because Lock.tryLock() is not interruptible.
+        boolean interrupted = Thread.interrupted();
         try {
             return acquire(Duration.ZERO, lease, true);
         } catch (InterruptedException ignored) {
-            Thread.currentThread().interrupt();
+            interrupted = true;
             return false;
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

@@ -80,6 +80,16 @@ class LockRegistryTests {
     }
 
     @Test
+    void anInterruptedThreadGetsAFreeLockAndStaysInterrupted() throws Exception {
+        FutureTask<List<Boolean>> lockedAndInterrupted = inAnotherThread(() -> {
+            Thread.currentThread().interrupt();
+            return List.of(here.obtain("a").tryLock(), Thread.interrupted());
+        });
+
+        assertThat(lockedAndInterrupted.get()).containsExactly(true, true);
+    }
+
+    @Test
     void anotherThreadNeitherGetsNorUnlocksNorRenewsAHeldLock() throws Exception {
         assertThat(here.obtain("a").tryLock()).isTrue();
 
