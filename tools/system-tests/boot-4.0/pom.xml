@@ -29,6 +29,12 @@
       <artifactId>synod-spring-boot-starter</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- The starter's tests run on an embedded node, which is an optional dependency of the starter. -->
+    <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-embedded</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>org.springframework.integration</groupId>
       <artifactId>spring-integration-core</artifactId>
@@ -128,7 +134,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <!-- These tests have no tag and take a second, so they run with any area. -->
+              <!-- These tests have no tag and are quick, so they run with any area. -->
               <groups>any() | none()</groups>
               <testClassesDirectory>${synod.root}/library/spring-boot-starter/target/test-classes</testClassesDirectory>
             </configuration>
