@@ -36,6 +36,7 @@ final class CopyStatus {
     private volatile @Nullable RuntimeException failure;
     private volatile @Nullable String unavailable;
     private volatile boolean closed;
+    private long stateWarnings;
 
     CopyStatus(String name) {
         this.name = name;
@@ -55,9 +56,25 @@ final class CopyStatus {
     }
 
     /** Notes that the state cannot be stored, and returns whether that is news. */
-    boolean warnOfState(RuntimeException why) {
+    synchronized boolean warnOfState(RuntimeException why) {
+        stateWarnings++;
         return warn(Concern.STATE, "takes no snapshots, because its state cannot be stored: "
                 + (why instanceof IllegalArgumentException ? why.getMessage() : why));
+    }
+
+    /**
+     * Returns an action to run once the present state has proved storable. The action ends the warning that the state cannot be
+     * stored, unless that warning was given again in the meantime, for a later state.
+     */
+    synchronized Runnable onceStorable() {
+        long warningsSoFar = stateWarnings;
+        return () -> clearState(warningsSoFar);
+    }
+
+    private synchronized void clearState(long warningsSoFar) {
+        if (stateWarnings == warningsSoFar) {
+            clear(Concern.STATE);
+        }
     }
 
     void clear(Concern concern) {

@@ -154,7 +154,8 @@ final class SnapshotSchedule {
         unsavedBytes = 0;
         try {
             ObjectMachine.Saved saved = current.get();
-            inBackground(() -> store(last, saved, agreed));
+            Runnable storable = status.onceStorable();
+            inBackground(() -> store(last, saved, storable, agreed));
         } catch (RuntimeException e) {
             status.warnOfState(e);
             tryLater();
@@ -191,11 +192,11 @@ final class SnapshotSchedule {
         return State.IDLE;
     }
 
-    private State store(long at, ObjectMachine.Saved saved, CompletableFuture<Void> agreed)
+    private State store(long at, ObjectMachine.Saved saved, Runnable storable, CompletableFuture<Void> agreed)
             throws IOException, InterruptedException {
         try {
             saved.check().run();
-            status.clear(CopyStatus.Concern.STATE);
+            storable.run();
             agreed.get();
         } catch (ExecutionException e) {
             // The copy differs, and loads another state.
@@ -246,7 +247,6 @@ final class SnapshotSchedule {
 
     /** Waits a moment for a snapshot that is being stored, and then gives it up. Any thread may call it. */
     void close() {
-
         Thread last = background;
         if (last != null) {
             Threads.awaitEnd(last);

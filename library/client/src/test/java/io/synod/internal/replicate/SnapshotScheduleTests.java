@@ -141,6 +141,18 @@ class SnapshotScheduleTests {
         assertThat(asked).isEmpty();
     }
 
+    /** A snapshot is checked in the background, while commands go on changing the state. */
+    @Test
+    void aSoundOneEndsOnlyTheWarningsOfEarlierStates() throws Exception {
+        check = () -> status.warnOfState(new IllegalArgumentException("a later command has added a lambda"));
+        takeOne();
+        assertThat(status.warnings()).singleElement().asString().contains("a later command has added a lambda");
+
+        check = () -> {};
+        takeOne();
+        assertThat(status.warnings()).isEmpty();
+    }
+
     private void takeOne() throws InterruptedException {
         nanos.addAndGet(TimeUnit.HOURS.toNanos(1));
         schedule.require();
