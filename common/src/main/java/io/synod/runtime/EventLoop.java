@@ -120,7 +120,13 @@ public final class EventLoop implements Runnable, CommitReports {
         Thread loopThread = new Thread(this::startAndDrive, threadName);
         loopThread.setDaemon(true);
         threads.add(loopThread);
-        loopThread.start();
+        try {
+            loopThread.start();
+        } catch (OutOfMemoryError e) {
+            // The system has no room for another thread, so nobody else will close the transport.
+            end(e);
+            throw e;
+        }
     }
 
     /**
