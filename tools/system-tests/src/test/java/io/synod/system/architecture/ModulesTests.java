@@ -33,7 +33,7 @@ class ModulesTests {
     private static final Map<String, String> FOLDERS = folders();
 
     @ParameterizedTest
-    @ValueSource(strings = {"server/node", "server/storage", "library/embedded", "cli"})
+    @ValueSource(strings = {"server/node", "server/storage", "library/embedded", "cli", "tools/simulation"})
     void springStaysOutOf(String module) {
         assertThat(dependencies(module)).noneMatch(dependency -> dependency.startsWith(SPRING));
         checkNoClassUsesSpring(module);
