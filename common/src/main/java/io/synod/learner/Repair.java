@@ -54,7 +54,10 @@ final class Repair {
     private long askedFirst;
     private long askedLast;
     private long askedNanos;
-    /** The highest instance that was known to be decided at the last request. All instances up to it are overdue. */
+    /**
+     * The highest instance that this learner knew to be decided when it sent its last request. The learner asks for
+     * missing instances up to this one without the usual wait.
+     */
     private long overdue;
     private long gapFirst;
     private long gapSinceNanos;

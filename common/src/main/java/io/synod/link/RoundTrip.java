@@ -45,7 +45,7 @@ final class RoundTrip {
     private long periodStartNanos;
     private boolean hasBase;
 
-    /** The one-way delay to the peer without a queue, plus the offset between the two clocks. */
+    /** The one-way delay to the peer, not counting time in queues, plus the offset between the two clocks. */
     private int baseMicros;
 
     private long queueNanos;

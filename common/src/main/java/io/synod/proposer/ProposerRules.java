@@ -33,10 +33,11 @@ class ProposerRules {
     }
 
     /**
-     * Returns whether an acceptor's promise no longer counts because the acceptor's store has been replaced.
-     * {@code own} is the storage id in this acceptor's promise. {@code named} is the storage id that another promise
-     * lists for this acceptor. The two ids differ after an earlier version of Synod has replaced the store in a rejoin
-     * (rule S10).
+     * Returns whether the promise of an acceptor A no longer counts, because it came from a store that has since been
+     * replaced (rule S10). That can happen if A rejoined while it ran an earlier version of Synod.
+     *
+     * @param named A's storage id according to another acceptor's promise
+     * @param own A's storage id according to A's own promise
      */
     boolean contradicts(StorageId named, StorageId own) {
         return named.isKnown() && named.generation() >= own.generation() && !named.equals(own);

@@ -87,7 +87,8 @@ public final class SynodLock implements DistributedLock {
 
     @Override
     public boolean tryLock() {
-        // An earlier interrupt must not make a free lock look taken, because Lock.tryLock() is not interruptible.
+        // Lock.tryLock() must ignore a pending interrupt, so the flag is cleared here and restored afterwards.
+        // Otherwise acquire() would throw, and this method would return false even for a free lock.
         boolean interrupted = Thread.interrupted();
         try {
             return acquire(Duration.ZERO, lease, true);
