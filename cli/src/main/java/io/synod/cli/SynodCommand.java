@@ -86,6 +86,9 @@ public final class SynodCommand implements Runnable {
     }
 
     public static void main(String[] args) {
+        if (Boolean.getBoolean(TrainingRun.PROPERTY)) {
+            TrainingRun.run();
+        }
         System.exit(commandLineFor(args).execute(args));
     }
 
