@@ -17,6 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,7 @@ public final class Survey<V> {
     private final Duration wait;
     private final int bytesMax;
     private final Function<byte[], V> parser;
+    private final ThreadFactory threadFactory;
 
     /**
      * Creates a survey.
@@ -64,13 +66,17 @@ public final class Survey<V> {
      * @param wait how long a service may be silent; the whole survey takes at most three times as long
      * @param bytesMax the size limit of an answer, in bytes
      * @param parser parses JSON, and throws an unchecked exception for any other input
+     * @param threadFactory makes a thread for each service that is asked. A call that is given up ends at once only on
+     *     a virtual thread, so a process that runs for long needs virtual threads
      */
-    public Survey(ServiceCalls calls, String tokenSetting, Duration wait, int bytesMax, Function<byte[], V> parser) {
+    public Survey(ServiceCalls calls, String tokenSetting, Duration wait, int bytesMax, Function<byte[], V> parser,
+            ThreadFactory threadFactory) {
         this.calls = calls;
         this.tokenSetting = tokenSetting;
         this.wait = wait;
         this.bytesMax = bytesMax;
         this.parser = parser;
+        this.threadFactory = threadFactory;
     }
 
     /**
@@ -81,7 +87,7 @@ public final class Survey<V> {
     public List<Answer<V>> ask(List<PeerAddress> services) throws InterruptedException {
         List<Callable<Answer<byte[]>>> questions = new ArrayList<>();
         services.forEach(service -> questions.add(() -> askOne(service)));
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        ExecutorService threads = Executors.newThreadPerTaskExecutor(threadFactory);
         try {
             return threads.invokeAll(questions, 3 * wait.toNanos(), TimeUnit.NANOSECONDS).stream().map(this::read)
                     .toList();

@@ -79,7 +79,8 @@ class SurveyTests {
     }
 
     private static Survey<String> survey(ServiceCalls calls, Duration wait) {
-        return new Survey<>(calls, "the token file", wait, 100_000, body -> new String(body, UTF_8));
+        return new Survey<>(calls, "the token file", wait, 100_000, body -> new String(body, UTF_8),
+                Thread.ofVirtual().factory());
     }
 
     private PeerAddress serve(HttpHandler handler) throws IOException {

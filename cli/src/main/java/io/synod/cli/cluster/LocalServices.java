@@ -4,6 +4,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Rest;
 import io.synod.cli.shared.Roster;
+import io.synod.cli.shared.Surveys;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ServiceCalls;
 import io.synod.health.Survey;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Asks services what they say of themselves: those of this host by their ports, others by their addresses. One that does not answer
@@ -22,8 +22,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class LocalServices {
 
     private static final int FORBIDDEN = 403;
-    private static final int VIEW_BYTES_MAX = 64 << 20;
-    private static final JsonMapper JSON = new JsonMapper();
     private static final String READINESS = "/actuator/health/readiness";
 
     private final ServiceCalls calls;
@@ -69,7 +67,7 @@ final class LocalServices {
     List<Survey.Answer<JsonNode>> survey(List<PeerAddress> services) {
         List<Survey.Answer<JsonNode>> answers;
         try {
-            answers = new Survey<JsonNode>(calls, "the token file", wait, VIEW_BYTES_MAX, JSON::readTree).ask(services);
+            answers = Surveys.of(calls, wait).ask(services);
         } catch (InterruptedException _) {
             throw LocalCluster.interrupted();
         }

@@ -111,5 +111,7 @@ final class LearnerFeed implements AutoCloseable {
     public void close() {
         membersWatch.interrupt();
         feed.close();
+        // A JVM that ends waits 300 ms for the HTTP client's thread, unless that thread has ended.
+        calls.closeClient();
     }
 }

@@ -25,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 /**
@@ -34,8 +33,6 @@ import tools.jackson.databind.node.MissingNode;
  */
 final class Inquiry {
 
-    private static final int VIEW_BYTES_MAX = 64 << 20;
-    private static final JsonMapper JSON = new JsonMapper();
     private static final List<NodeType> SEPARATE = List.of(NodeType.ACCEPTOR, NodeType.PROPOSER, NodeType.LEARNER);
     /** Once enough have answered, the others get this long. A host that is gone would hold every command up for seconds. */
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
@@ -56,7 +53,7 @@ final class Inquiry {
         // Without any file it is the usual cluster of this host.
         this.named = file.namedNodes().isEmpty() ? List.copyOf(file.addresses().addresses().keySet())
                 : file.namedNodes();
-        this.survey = new Survey<>(calls, "the token file", wait, VIEW_BYTES_MAX, JSON::readTree);
+        this.survey = Surveys.of(calls, wait);
     }
 
     /** @param patient whether to wait for every node, also when enough have answered */

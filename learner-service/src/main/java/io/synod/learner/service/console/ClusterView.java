@@ -100,7 +100,8 @@ public final class ClusterView {
         this.addresses = addresses;
         this.quorums = quorums;
         this.clientServices = clientServices;
-        this.survey = new Survey<>(calls, TOKEN_FILE, ANSWER_MAX, ANSWER_BYTES_MAX, JSON::readTree);
+        this.survey = new Survey<>(calls, TOKEN_FILE, ANSWER_MAX, ANSWER_BYTES_MAX, JSON::readTree,
+                Thread.ofVirtual().factory());
         this.clock = clock;
     }
 
