@@ -35,6 +35,9 @@ class ProceduresIT {
     private static final int UNREACHABLE = 5;
 
     @TempDir
+    private static Path caches;
+
+    @TempDir
     private Path directory;
 
     private Hosts hosts;
@@ -100,7 +103,7 @@ class ProceduresIT {
     @BeforeEach
     void setUpThreeHosts() throws IOException {
         Requirement.NAMESPACES.orSkip(getClass(), Hosts.arePossible());
-        hosts = new Hosts(directory);
+        hosts = new Hosts(directory, caches.resolve("replica.aot"));
         for (int id = 0; id < 3; id++) {
             hosts.add(address(id));
         }
