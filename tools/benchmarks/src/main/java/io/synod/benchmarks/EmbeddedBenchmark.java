@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 /** {@code tools/benchmarks/run embedded}. */
 @Command(name = "embedded", description = {
         "Measures the start and the memory of a single embedded node, and compares three members with embedded JGroups-raft.",
-        "Callers in the process of the leader put and get by turns in a replicated map; all gets are linearizable. "
+        "Callers in the process of the leader put and get by turns in a replicated map. "
                 + "Run it under network/within for the MTU of Ethernet. Needs Linux."
 })
 final class EmbeddedBenchmark extends TestbedBenchmark {
@@ -36,6 +36,16 @@ final class EmbeddedBenchmark extends TestbedBenchmark {
     private static final int STARTS = 5;
     private static final List<String> SYSTEMS = List.of("Synod", "JGroups");
 
+    /** How a member answers a get. */
+    enum Gets {
+        LINEARIZABLE, LOCAL;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
     @Option(names = "--points", paramLabel = "CALLERSxBYTES", split = ",", defaultValue = "1x64,10x64,100x64",
             description = "The loads. Default: ${DEFAULT-VALUE}.")
     private List<Point> points = List.of();
@@ -43,6 +53,10 @@ final class EmbeddedBenchmark extends TestbedBenchmark {
     @Option(names = "--storage", paramLabel = "memory|durable", split = ",", defaultValue = "durable",
             description = "Where the members keep values. Default: ${DEFAULT-VALUE}.")
     private List<ClusterBenchmark.Storage> storages = List.of();
+
+    @Option(names = "--gets", paramLabel = "linearizable|local", split = ",", defaultValue = "linearizable,local",
+            description = "Whether a quorum confirms each get, or the leader answers it alone. Default: ${DEFAULT-VALUE}.")
+    private List<Gets> gets = List.of();
 
     @Option(names = "--turns", paramLabel = "N",
             description = "How often each system is started and measured; 0 for the single node alone. Default: ${DEFAULT-VALUE}.")
@@ -65,7 +79,7 @@ final class EmbeddedBenchmark extends TestbedBenchmark {
         measureStarts(testbed, "open, new", start -> List.of(testbed.directory().resolve("single-" + start)));
         measureStarts(testbed, "open, again", start -> List.of(testbed.directory().resolve("single-" + start)));
         System.out.println();
-        try (Results results = new Results("storage | callers", "operations/s", "Synod", "JGroups-raft")) {
+        try (Results results = new Results("storage | gets | callers", "operations/s", "Synod", "JGroups-raft")) {
             for (int turn = 0; turn < turns; turn++) {
                 for (ClusterBenchmark.Storage storage : storages) {
                     for (int column = 0; column < SYSTEMS.size(); column++) {
@@ -99,20 +113,24 @@ final class EmbeddedBenchmark extends TestbedBenchmark {
                 members.getLast().awaitText("ready\n");
             }
             // Members begin with code that is not compiled yet.
-            load(members, 0, Point.of(10), new Timing(timing.warmup().times(4), timing.duration()));
-            for (int i = 0; i < points.size(); i++) {
-                results.add(storage + " | " + points.get(i).outstanding(), column,
-                        load(members, i + 1, points.get(i), timing));
+            load(members, 0, Point.of(10), new Timing(timing.warmup().times(4), timing.duration()), gets.getFirst());
+            int number = 0;
+            for (Gets kind : gets) {
+                for (Point point : points) {
+                    number++;
+                    results.add(storage + " | " + kind + " | " + point.outstanding(), column,
+                            load(members, number, point, timing, kind));
+                }
             }
         }
     }
 
     /** Tells all members a load, which only the leader runs, and returns its figure. */
-    private static Figure load(List<Child> members, int number, Point point, Timing times)
+    private static Figure load(List<Child> members, int number, Point point, Timing times, Gets kind)
             throws IOException, InterruptedException {
         for (Child member : members) {
             member.tell(number + " " + point.outstanding() + " " + point.valueBytes() + " " + times.warmup().millis()
-                    + " " + times.duration().millis());
+                    + " " + times.duration().millis() + " " + kind);
         }
         StringBuilder output = new StringBuilder();
         for (Child member : members) {

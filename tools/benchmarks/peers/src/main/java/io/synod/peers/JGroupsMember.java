@@ -14,16 +14,23 @@ public final class JGroupsMember implements Entries {
     private static final long ANSWER_SECONDS_MAX = 10;
 
     private final RaftHandle raft;
+    private final boolean isLinearizable;
 
-    private JGroupsMember(RaftHandle raft) {
+    /**
+     * @param isLinearizable whether gets go through the log. The leader answers {@code getAsync} without asking another member, unless a
+     *     put is waiting beside the get. So a leader that was deposed would answer {@code getAsync} from an outdated map
+     */
+    private JGroupsMember(RaftHandle raft, boolean isLinearizable) {
         this.raft = raft;
+        this.isLinearizable = isLinearizable;
     }
 
     public static void main(String[] arguments) throws Exception {
         try (JChannel channel = JGroupsNode.channel(arguments)) {
-            JGroupsMember member = new JGroupsMember(new RaftHandle(channel, new JGroupsMap()));
+            RaftHandle raft = new RaftHandle(channel, new JGroupsMap());
+            JGroupsMember member = new JGroupsMember(raft, true);
             channel.connect("peers");
-            MemberLoads.serve(member::leads, member);
+            MemberLoads.serve(member::leads, member, new JGroupsMember(raft, false));
         }
     }
 
@@ -44,7 +51,8 @@ public final class JGroupsMember implements Entries {
     @Override
     public byte[] get(int key) throws Exception {
         byte[] entry = entry(JGroupsMap.GET, key, new byte[0]);
-        byte[] answer = raft.getAsync(entry, 0, entry.length).get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+        byte[] answer = (isLinearizable ? raft.setAsync(entry, 0, entry.length) : raft.getAsync(entry, 0, entry.length))
+                .get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
         return Arrays.copyOfRange(answer, Integer.BYTES, answer.length);
     }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * One of three servers of JGroups-raft. The front end is ours, since that of JGroups-raft has one value under way a
  * connection. It tells whether this server leads, takes the size of the values and then the values, and answers each
  * that was committed with its first eight bytes, and with what the {@link JGroupsMap} answers if the value is an
- * operation on it. Gets are linearizable, without an entry in the log.
+ * operation on it. A get makes no entry in the log, and the leader may answer it without asking another server.
  *
  * <pre>
  *   JGroupsNode ID PORT memory|durable DIRECTORY

@@ -1,6 +1,7 @@
 package io.synod.peers;
 
 import io.synod.Codec;
+import io.synod.Replicated;
 import io.synod.Synod;
 import io.synod.embedded.EmbeddedSynod;
 import io.synod.protocol.NodeType;
@@ -26,7 +27,9 @@ public final class SynodMember {
                 .property("paxos.security.keys", SealKey.draw(1, new Random(port)).text());
         try (Synod synod = (arguments[2].equals("memory") ? member.inMemory() : member.directory(Path.of(arguments[3])))
                 .start()) {
-            MemberLoads.serve(() -> leads(synod, port + id), SynodPutGet.entriesAt(synod));
+            Replicated<SynodPutGet.Store> store = SynodPutGet.storeAt(synod);
+            MemberLoads.serve(() -> leads(synod, port + id), new SynodPutGet.Copy(store.call(), store.read()),
+                    new SynodPutGet.Copy(store.call(), store.local()));
         }
     }
 

@@ -33,29 +33,31 @@ public final class SynodPutGet {
         }
     }
 
-    private record Copy(Replicated<Store> store) implements Entries {
+    /** The map at one copy, whose gets go to {@code reader}. */
+    record Copy(Store writer, Store reader) implements Entries {
         @Override
         public void put(int key, byte[] value) {
-            store.call().put(key, value);
+            writer.put(key, value);
         }
 
         @Override
         public byte[] get(int key) {
-            return store.read().get(key);
+            return reader.get(key);
         }
     }
 
     private SynodPutGet() {}
 
     /** Returns a copy of the map, which closes with the connection. */
-    static Entries entriesAt(Synod synod) {
-        return new Copy(synod.replicate("store", Store.class, new InMemory()));
+    static Replicated<Store> storeAt(Synod synod) {
+        return synod.replicate("store", Store.class, new InMemory());
     }
 
     public static void main(String[] arguments) throws InterruptedException {
         LoadProgram.run(arguments, own -> load -> {
             try (Synod synod = Synod.connect(Path.of(own.getFirst()))) {
-                PutGet.run(load, entriesAt(synod));
+                Replicated<Store> store = storeAt(synod);
+                PutGet.run(load, new Copy(store.call(), store.read()));
             }
         });
     }
