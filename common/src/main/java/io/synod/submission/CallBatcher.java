@@ -46,7 +46,7 @@ public final class CallBatcher<V> {
 
     private final Supplier<CompletableFuture<V>> question;
     private final Runnable flush;
-    private final long turnMillisMax;
+    private final Timeouts timeouts;
     private List<Command> commands = new ArrayList<>();
     private @Nullable CompletableFuture<V> answer;
     private @Nullable Turn current;
@@ -63,7 +63,7 @@ public final class CallBatcher<V> {
     CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush, long turnMillisMax) {
         this.flush = flush;
         this.question = question;
-        this.turnMillisMax = turnMillisMax;
+        this.timeouts = new Timeouts(TimeUnit.MILLISECONDS.toNanos(turnMillisMax));
     }
 
     /**
@@ -166,7 +166,7 @@ public final class CallBatcher<V> {
                 ask(own, turn);
             }
         } finally {
-            var unused = turn.completeOnTimeout(null, turnMillisMax, TimeUnit.MILLISECONDS).thenRun(() -> next(turn));
+            var unused = timeouts.limit(turn).whenComplete((none, late) -> next(turn));
         }
     }
 

@@ -7,6 +7,7 @@ import io.synod.learner.ReadPoint;
 import io.synod.role.Output;
 import io.synod.runtime.EventLoop;
 import io.synod.submission.CallBatcher;
+import io.synod.submission.Timeouts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ public final class ReadPointQuestions {
 
     private final Client client;
     private final EventLoop loop;
+    private final Timeouts timeouts = new Timeouts(TimeUnit.MILLISECONDS.toNanos(ATTEMPT_MILLIS));
     /** Holds the callers by the number of their question. Only the loop's thread uses it. */
     private final Map<Long, List<CompletableFuture<ReadPoint>>> waiting = new HashMap<>();
     private final CallBatcher<ReadPoint> shared = new CallBatcher<>(this::ask, () -> {});
@@ -47,8 +49,7 @@ public final class ReadPointQuestions {
     }
 
     private CompletableFuture<ReadPoint> ask(int attempt) {
-        CompletableFuture<ReadPoint> point =
-                new CompletableFuture<ReadPoint>().orTimeout(ATTEMPT_MILLIS, TimeUnit.MILLISECONDS);
+        CompletableFuture<ReadPoint> point = timeouts.limit(new CompletableFuture<>());
         boolean taken = loop.execute((nowNanos, effects) -> waiting
                 .computeIfAbsent(client.askReadPoint(nowNanos), question -> new ArrayList<>()).add(point));
         if (!taken) {
