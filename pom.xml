@@ -356,6 +356,8 @@
           <artifactId>maven-jar-plugin</artifactId>
           <configuration>
             <archive combine.self="override">
+              <!-- Inflating its classes would be up to a tenth of an embedded node's start. -->
+              <compress>false</compress>
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>

@@ -228,7 +228,8 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
     }
 
     private void requireTwoHeartbeats(Property<Duration> property) {
-        Duration least = timing.heartbeatInterval().multipliedBy(2);
+        // Multiplying would initialize BigDecimal, which takes a twentieth of an embedded node's start.
+        Duration least = timing.heartbeatInterval().plus(timing.heartbeatInterval());
         if (properties.get(property).compareTo(least) < 0) {
             throw property.refuse(properties.get(property).toMillis() + "ms",
                     "must be twice " + HEARTBEAT_INTERVAL + " or more, " + least.toMillis() + "ms here");
