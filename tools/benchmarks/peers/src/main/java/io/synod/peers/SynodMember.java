@@ -1,6 +1,5 @@
 package io.synod.peers;
 
-import io.synod.Codec;
 import io.synod.Replicated;
 import io.synod.Synod;
 import io.synod.embedded.EmbeddedSynod;
@@ -28,14 +27,14 @@ public final class SynodMember {
         try (Synod synod = (arguments[2].equals("memory") ? member.inMemory() : member.directory(Path.of(arguments[3])))
                 .start()) {
             Replicated<SynodPutGet.Store> store = SynodPutGet.storeAt(synod);
-            MemberLoads.serve(() -> leads(synod, port + id), new SynodPutGet.Copy(store.call(), store.read()),
+            MemberLoads.serve(() -> leads(store.call(), port + id), new SynodPutGet.Copy(store.call(), store.read()),
                     new SynodPutGet.Copy(store.call(), store.local()));
         }
     }
 
-    private static boolean leads(Synod synod, int port) {
+    private static boolean leads(SynodPutGet.Store store, int port) {
         // Once a value is decided, there is a leader.
-        synod.log(Codec.TEXT).append("").join();
+        store.put(-1, new byte[0]);
         URI members = URI.create("http://127.0.0.1:" + (port + NodeType.HTTP_ABOVE_UDP) + "/actuator/members");
         try (InputStream in = members.toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains("\"leads\":true");
