@@ -122,9 +122,14 @@ final class CongestionControl {
         return (long) (bytes / window * roundTrip.smoothedNanos());
     }
 
+    /** Returns whether the round trip is long enough for pacing. */
+    boolean paces() {
+        return roundTrip.minNanos() >= PACED_NANOS_MIN;
+    }
+
     /** Returns whether pacing allows a fragment to be sent now. */
     boolean isPaceOpen(long nowNanos) {
-        if (roundTrip.minNanos() < PACED_NANOS_MIN) {
+        if (!paces()) {
             credit = Double.MAX_VALUE;
             return true;
         }
@@ -157,7 +162,7 @@ final class CongestionControl {
         credit -= bytes;
     }
 
-    /** Notes that fragments are held back by the window or by pacing. */
+    /** Notes that a larger window would help. The window may then grow, provided that at least half of it is used. */
     void onLimited(long bytesInFlight, long nowNanos) {
         if (2 * bytesInFlight >= window) {
             usedUntilNanos = nowNanos + 2 * roundTrip.recentNanos() + QUEUE_NANOS;
@@ -185,7 +190,8 @@ final class CongestionControl {
             boolean careful = nowNanos <= queueUntilNanos || lossShare > LOSS_SHARE_MAX;
             window += bytes * (slowStart ? SLOW_START_GROWTH : careful ? chunkBytes / window : GROWTH);
         }
-        long held = bufferBytes * 3L / 4 + roundTrip.minNanos() * PATH_BYTES_PER_NANO;
+        // Without pacing, the whole window arrives as one burst, perhaps while the receiver waits for its disk.
+        long held = bufferBytes * 3L / 4 + (paces() ? roundTrip.minNanos() * PATH_BYTES_PER_NANO : 0);
         window = Math.max(bytesMin,
                 Math.min(window, (double) Math.min(held, (long) LinkFragment.SPAN_MAX * chunkBytes)));
     }

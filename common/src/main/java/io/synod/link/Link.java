@@ -184,6 +184,11 @@ public final class Link implements LinkState {
         return sender.control().batchBytes();
     }
 
+    /** Returns whether the round trip takes less than a millisecond, or is not measured yet. */
+    public boolean isShort() {
+        return !sender.control().paces();
+    }
+
     /** How many bytes may be in flight to the peer. */
     int windowBytes() {
         return sender.control().windowBytes();

@@ -272,6 +272,10 @@ final class LinkSender {
         bytesSinceUrgent += fragment.bytes;
         boolean urgent = repeat || isUrgent(nowNanos);
         bytesSinceUrgent = urgent ? 0 : bytesSinceUrgent;
+        if (urgent && !repeat && !control.paces()) {
+            // With a larger window, more acknowledgements could wait for a datagram that the peer sends anyway.
+            control.onLimited(bytesInFlight, nowNanos);
+        }
         control.onSent(fragment.bytes);
         pool.counters.fragmentSent(fragment.bytes, repeat);
         out.fragment(new LinkFragment(fragment.number, oldest, fragment.sending, urgent, message.length(),
@@ -283,7 +287,10 @@ final class LinkSender {
      * so a fragment asks only if a quick answer is needed to open the window or to detect a loss.
      */
     private boolean isUrgent(long nowNanos) {
-        return bytesSinceUrgent >= control.windowBytes() / 4 || bytesInFlight >= control.windowBytes()
+        // On a short path the answer comes so soon that the sender need not ask while half of the window is free.
+        boolean needsRoom = bytesSinceUrgent >= control.windowBytes() / 4
+                && (control.paces() || bytesInFlight >= control.windowBytes() / 2);
+        return needsRoom || bytesInFlight >= control.windowBytes()
                 || next - oldest >= LinkFragment.SPAN_MAX / 2 || nowNanos <= lossyUntilNanos && !hasWaiting();
     }
 

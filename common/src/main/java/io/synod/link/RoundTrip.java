@@ -29,6 +29,11 @@ final class RoundTrip {
      */
     private static final long SAMPLE_NANOS_MAX = 2_000_000_000L;
 
+    /**
+     * A sample counts as at most this much longer than the present timeout. A quiet link gets only one sample a second,
+     * so a single pause of the peer would otherwise delay repairs by seconds, and would do so for a long time.
+     */
+    private static final long RISE_NANOS_MAX = 50_000_000;
     /** The shortest round trip is forgotten after one or two periods of this length, because paths change. */
     private static final long PERIOD_NANOS = 30_000_000_000L;
 
@@ -49,12 +54,20 @@ final class RoundTrip {
     private int baseMicros;
 
     private long queueNanos;
+    /** Whether {@link #heldStampMicros} is from the peer's present clock. */
+    private boolean knowsClock;
     private boolean holdsStamp;
     private int heldStampMicros;
     private long heldSinceNanos;
 
     /** Processes the timestamp and the echo in a datagram from the peer. */
     void onTimes(int stampMicros, int echoMicros, long nowNanos) {
+        if (knowsClock && stampMicros - heldStampMicros < 0 && nowNanos - heldSinceNanos <= SAMPLE_NANOS_MAX) {
+            // A later datagram has overtaken this one, so the path is quicker than this datagram was. Using its times
+            // would lengthen the timeouts of both nodes for many round trips.
+            return;
+        }
+        knowsClock = true;
         holdsStamp = true;
         heldStampMicros = stampMicros;
         heldSinceNanos = nowNanos;
@@ -81,6 +94,7 @@ final class RoundTrip {
     /** Forgets the peer's clock, because the peer has restarted and now has a different clock. */
     void onRestart() {
         hasBase = false;
+        knowsClock = false;
         holdsStamp = false;
     }
 
@@ -90,7 +104,7 @@ final class RoundTrip {
             periodMinNanos = Long.MAX_VALUE;
             periodStartNanos = nowNanos;
         }
-        estimator.onSample(sampleNanos);
+        estimator.onSample(isMeasured() ? Math.min(sampleNanos, timeoutNanos() + RISE_NANOS_MAX) : sampleNanos);
         latestNanos = sampleNanos;
         minNanos = Math.min(minNanos, sampleNanos);
         periodMinNanos = Math.min(periodMinNanos, sampleNanos);

@@ -214,6 +214,66 @@ class LinkTests {
     }
 
     @Test
+    void aBurstThatIsNotPacedFitsASmallReceiveBuffer() {
+        receiver.bufferBytes = 212_992;
+        useShortPath();
+        offer(8 << 20);
+
+        run(200);
+
+        assertThat(receiver.received).hasSize(1);
+        assertThat(sender.link.windowBytes()).isBetween(100_000, 212_992);
+    }
+
+    @Test
+    void aSteadyLoadOnAShortPathSoonNeedsFewAcknowledgements() {
+        useShortPath();
+        for (int i = 0; i < 500; i++) {
+            offer(7_000);
+            run(1);
+        }
+
+        assertThat(receiver.received).hasSize(500);
+        assertThat(back.datagrams).isLessThan(50);
+    }
+
+    @Test
+    void datagramsThatWereOvertakenDoNotLengthenTheTimeout() {
+        there.delayNanos = () -> random.nextInt(20) == 0 ? 500 * MILLIS : MILLIS;
+        back.delayNanos = there.delayNanos;
+        for (int i = 0; i < 400; i++) {
+            offer(3_000);
+            run(5);
+
+            assertThat(sender.link.timeoutNanos()).isLessThan(10 * MILLIS);
+        }
+    }
+
+    @Test
+    void onePauseHardlyLengthensTheTimeoutButALongerPathDoes() {
+        offer(10);
+        run(100);
+        offer(10);
+        there.send(nowNanos);
+        nowNanos += 1_500 * MILLIS;
+        run(100);
+        assertThat(sender.link.timeoutNanos()).isLessThan(100 * MILLIS);
+
+        there.delayNanos = () -> 300 * MILLIS;
+        for (int i = 0; i < 4; i++) {
+            offer(10);
+            run(400);
+        }
+        assertThat(sender.link.timeoutNanos()).isGreaterThan(300 * MILLIS);
+    }
+
+    private void useShortPath() {
+        stepNanos = MILLIS / 10;
+        there.delayNanos = () -> MILLIS / 5;
+        back.delayNanos = there.delayNanos;
+    }
+
+    @Test
     void theQueueIsBoundedInBytes() {
         for (int i = 0; i < 5; i++) {
             offer(10 << 20);
