@@ -22,6 +22,7 @@ import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Message;
+import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.ReadAnswer;
@@ -179,6 +180,7 @@ public class Acceptor implements Role {
             }
             case ResendRequest request -> onResendRequest(from, request, effects);
             case RegisterLearner request -> onRegisterLearner(from, request, nowNanos, effects);
+            case OwnSessions named -> registrations.nameSessions(from, named.sessions());
             case DeregisterLearner unused -> registrations.deregister(from);
             case Report report -> {
                 trimming.onReport(from, report, nowNanos, effects);

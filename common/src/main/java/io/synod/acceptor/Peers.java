@@ -11,6 +11,7 @@ import io.synod.protocol.message.DeregisterLearner;
 import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Heartbeat;
+import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
@@ -90,6 +91,7 @@ final class Peers {
             case Form form -> isOtherAcceptor(from) && form.storageId().isKnown();
             case FormReply reply -> isOtherAcceptor(from) && reply.own().isKnown() && reply.noted().isKnown();
             case RegisterLearner unused -> isLearner(from) || from.node().type() == NodeType.CLIENT;
+            case OwnSessions unused -> from.node().type() == NodeType.CLIENT;
             case Report unused -> isLearner(from);
             case TrimRequest unused -> isLearner(from);
             case DeregisterLearner unused -> true;

@@ -1,8 +1,11 @@
 package io.synod.acceptor;
 
+import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
+import io.synod.protocol.SessionId;
+import io.synod.protocol.entry.BatchOutline;
 import io.synod.protocol.message.Accepted;
 import io.synod.role.Effects;
 import io.synod.role.Sender;
@@ -29,15 +32,25 @@ final class Registrations {
      * @param batches whether it wants batches, or only votes
      * @param envelopes whether it needs only the envelopes of a batch, which are the entries without values and keys
      * @param leaseEndNanos when the registration expires
+     * @param sessions the sessions that a client has named as its own; empty if it has named none
      */
     record Registration(NodeId node, long incarnation, LogId logId, boolean batches, boolean envelopes,
-            long leaseEndNanos) {}
+            long leaseEndNanos, List<SessionId> sessions) {}
 
     /**
      * A recipient of every {@link Accepted}. The recipient gets the whole batch, the batch without its values (the
      * envelopes), or only the vote.
      */
-    private record Recipient(NodeId node, boolean batches, boolean envelopes) {}
+    private record Recipient(NodeId node, boolean batches, boolean envelopes, List<SessionId> sessions) {
+
+        /** Returns whether the outcome of a value in the batch may wait until this recipient has the vote. */
+        boolean awaits(BatchOutline batch) {
+            if (node.type() == NodeType.CLIENT) {
+                return sessions.isEmpty() || batch.concerns(sessions);
+            }
+            return node.type() != NodeType.PROPOSER && batch.needsLocating();
+        }
+    }
 
     private final int clientsMax;
     private List<NodeId> always;
@@ -71,7 +84,8 @@ final class Registrations {
             return false;
         }
         byNode.put(from.node(),
-                new Registration(from.node(), from.incarnation(), logId, batches, envelopes, leaseEndNanos));
+                new Registration(from.node(), from.incarnation(), logId, batches, envelopes, leaseEndNanos,
+                        old == null ? List.of() : old.sessions()));
         if (old == null && isClient) {
             clients++;
         }
@@ -79,6 +93,16 @@ final class Registrations {
             relist();
         }
         return true;
+    }
+
+    /** Records which sessions a client has. Does nothing if the client is not registered. */
+    void nameSessions(Sender from, List<SessionId> sessions) {
+        Registration old = byNode.get(from.node());
+        if (old != null && !old.sessions().equals(sessions)) {
+            byNode.put(from.node(), new Registration(old.node(), old.incarnation(), old.logId(), old.batches(),
+                    old.envelopes(), old.leaseEndNanos(), sessions));
+            relist();
+        }
     }
 
     /** Removes the sender's registration, but only if the same incarnation of the sender made it. */
@@ -116,13 +140,19 @@ final class Registrations {
         }
         Accepted vote = AcceptedBatches.vote(whole);
         Accepted envelopes = null;
+        BatchOutline outline = new BatchOutline(AcceptedBatches.batchOf(whole));
         for (Recipient recipient : forAccepted) {
+            Accepted sent = recipient.batches() ? whole : vote;
             if (recipient.batches() && recipient.envelopes()) {
-                envelopes = envelopes == null ? AcceptedBatches.envelopes(whole) : envelopes;
-                effects.send(recipient.node(), envelopes);
-            } else {
-                effects.send(recipient.node(), recipient.batches() ? whole : vote);
+                Bytes own = recipient.sessions().isEmpty() ? null : outline.envelopesFor(recipient.sessions());
+                if (own == null) {
+                    envelopes = envelopes == null ? AcceptedBatches.envelopes(whole) : envelopes;
+                    sent = envelopes;
+                } else {
+                    sent = new Accepted(whole.ballot(), whole.instance(), whole.checksum(), own, true);
+                }
             }
+            effects.sendVote(recipient.node(), sent, !recipient.awaits(outline));
         }
     }
 
@@ -153,11 +183,12 @@ final class Registrations {
         for (Registration registration : byNode.values()) {
             NodeId node = registration.node();
             (node.type() == NodeType.CLIENT ? clientsFirst : others)
-                    .add(new Recipient(node, registration.batches(), registration.envelopes()));
+                    .add(new Recipient(node, registration.batches(), registration.envelopes(),
+                            registration.sessions()));
             beacons.add(node);
         }
         if (proposer != null && !byNode.containsKey(proposer)) {
-            others.add(new Recipient(proposer, false, false));
+            others.add(new Recipient(proposer, false, false, List.of()));
         }
         clientsFirst.addAll(others);
         forAccepted = List.copyOf(clientsFirst);

@@ -282,6 +282,11 @@ public final class PaxosProperties {
             "paxos.proposer.partial-instances-in-flight-max", ADVANCED, new Whole(1, 1 << 16), "4",
             "While at least this many instances are undecided, the proposer holds a batch back until the batch is"
                     + " full.");
+    public static final Property<Duration> BATCH_INTERVAL_PER_CLIENT = declare(
+            "paxos.proposer.batch-interval-per-client", ADVANCED, new Time(true), "200us",
+            "If more than 16 clients submit within 200 ms, each further client adds this much to the time between two"
+                    + " batches that are not full. That time is at most 20 ms. With 0, a batch never waits for the"
+                    + " values of other clients.");
     public static final Property<Integer> QUEUED_ENTRIES_MAX = declare(
             "paxos.proposer.queued-entries-max", ADVANCED, new Whole(1, 1 << 24), "65536",
             "How many entries may wait to be proposed. The proposer refuses further entries.");

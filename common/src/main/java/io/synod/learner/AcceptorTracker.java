@@ -1,15 +1,19 @@
 package io.synod.learner;
 
 import io.synod.protocol.LogId;
+import io.synod.protocol.NodeId;
 import io.synod.protocol.Quorums;
+import io.synod.protocol.SessionId;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.DeregisterLearner;
 import io.synod.protocol.message.LearnerRegistered;
+import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.RegisterLearner;
 import io.synod.role.Effects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks what a learner knows of each acceptor, and makes sure that the acceptors keep sending votes and batches. The
@@ -22,6 +26,11 @@ final class AcceptorTracker {
 
     private static final long REGISTER_WAIT_NANOS_MIN = 50_000_000;
     private static final long REGISTER_WAIT_NANOS_MAX = 200_000_000;
+    /**
+     * A learner returns to the acceptor in its own process no sooner than this after a change of its source, so that a
+     * slow disk does not make the learner change back and forth.
+     */
+    private static final long RETURN_NANOS = 5_000_000_000L;
     private static final long NEVER = Long.MAX_VALUE;
     private static final int NO_ACCEPTOR = -1;
 
@@ -49,6 +58,7 @@ final class AcceptorTracker {
 
     private LogId logId;
     private int source;
+    private long sourceChangedNanos;
     /** The highest watermark in the heartbeats that leaders of this learner's log have sent. */
     private long heartbeatWatermark;
     /**
@@ -61,6 +71,8 @@ final class AcceptorTracker {
     private long nextSourceCheckNanos;
     private boolean started;
     private boolean envelopes;
+    /** The message that follows each registration of a client; null until {@link #nameSessions} is called. */
+    private @Nullable OwnSessions ownSessions;
 
     /** @param logId the log, if it is known already; else {@link LogId#UNKNOWN} */
     AcceptorTracker(LearnerSettings settings, LogId logId, RandomGenerator random) {
@@ -70,10 +82,14 @@ final class AcceptorTracker {
         for (int i = 0; i < states.length; i++) {
             states[i] = new State();
         }
-        // A replica uses its own acceptor as the source, which costs no datagram. Other learners choose at random, to
-        // spread the load.
-        source = settings.layout().replicas() && !settings.ownSessions() && isMember(settings.id()) ? settings.id()
+        // A learner in a replica's process uses that replica as the source, so that no batch crosses the network for
+        // it. Other learners choose at random, to spread the load.
+        source = hasReplicaHere() ? settings.replicaHere()
                 : settings.layout().acceptorNodes().get(random.nextInt(settings.quorums().acceptors())).id();
+    }
+
+    private boolean hasReplicaHere() {
+        return settings.layout().replicas() && isMember(settings.replicaHere());
     }
 
     /** Whether an acceptor belongs to the membership that decides the next instance. */
@@ -113,6 +129,25 @@ final class AcceptorTracker {
         if (wanted != envelopes) {
             envelopes = wanted;
             registerAtOnce(source, nowNanos);
+        }
+    }
+
+    /**
+     * Sets the sessions that the learner inside a client names as its own. If they have changed, the learner registers
+     * again at once. A client with too many sessions for one message names none.
+     */
+    void nameSessions(List<SessionId> sessions, long nowNanos) {
+        List<SessionId> named = sessions.size() <= OwnSessions.SESSIONS_MAX ? sessions : List.of();
+        if (ownSessions == null || !ownSessions.sessions().equals(named)) {
+            ownSessions = new OwnSessions(named);
+            registerAgain(nowNanos);
+        }
+    }
+
+    /** Renews the registration at every acceptor in this round. */
+    void registerAgain(long nowNanos) {
+        for (NodeId acceptor : settings.layout().acceptorNodes()) {
+            registerAtOnce(acceptor.id(), nowNanos);
         }
     }
 
@@ -348,6 +383,9 @@ final class AcceptorTracker {
                 effects.send(
                         settings.layout().acceptor(acceptor),
                         new RegisterLearner(logId, delivered, acceptor == source, envelopes && acceptor == source));
+                if (ownSessions != null) {
+                    effects.send(settings.layout().acceptor(acceptor), ownSessions);
+                }
                 state.registerSentNanos = nowNanos;
                 state.nextRegisterNanos = nowNanos + state.registerWaitNanos;
                 state.registerWaitNanos = Math.min(2 * state.registerWaitNanos, REGISTER_WAIT_NANOS_MAX);
@@ -366,6 +404,11 @@ final class AcceptorTracker {
     private void checkSource(long nowNanos, Effects effects) {
         boolean speaks = speaks(source, nowNanos);
         if (speaks && !lags(source)) {
+            int here = settings.replicaHere();
+            if (hasReplicaHere() && source != here && nowNanos - sourceChangedNanos >= RETURN_NANOS
+                    && speaks(here, nowNanos) && !lags(here)) {
+                changeSource(here, "is in another process", nowNanos, effects);
+            }
             return;
         }
         int next = NO_ACCEPTOR;
@@ -376,11 +419,16 @@ final class AcceptorTracker {
             }
         }
         if (next != NO_ACCEPTOR) {
-            effects.output(new LearnerNotice.SourceChanged(source, next, speaks ? "sends no votes" : "is silent"));
-            registerAtOnce(source, nowNanos);
-            registerAtOnce(next, nowNanos);
-            source = next;
+            changeSource(next, speaks ? "sends no votes" : "is silent", nowNanos, effects);
         }
+    }
+
+    private void changeSource(int next, String reason, long nowNanos, Effects effects) {
+        effects.output(new LearnerNotice.SourceChanged(source, next, reason));
+        registerAtOnce(source, nowNanos);
+        registerAtOnce(next, nowNanos);
+        source = next;
+        sourceChangedNanos = nowNanos;
     }
 
     private void registerAtOnce(int acceptor, long nowNanos) {

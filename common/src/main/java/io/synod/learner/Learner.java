@@ -5,6 +5,7 @@ import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.entry.Envelopes;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accepted;
@@ -541,6 +542,9 @@ public final class Learner implements Role {
             acceptors.askForEnvelopes(takesEnvelopes(), nowNanos);
             advance(nowNanos, effects);
         }
+        if (settings.ownSessions() && links.areUsed()) {
+            acceptors.nameSessions(delivery.state().sessions().ids(), nowNanos);
+        }
         if (!isStopped()) {
             acceptors.onRound(nowNanos, tellable(delivered()), effects);
         }
@@ -583,6 +587,13 @@ public final class Learner implements Role {
     private void deliver(long nowNanos, Effects effects) {
         delivery.writeSnapshot(logId(), nowNanos, effects);
         while (delivery.hasRoom() && window.isReady(window.next())) {
+            Bytes envelopes = window.nextEnvelopes();
+            if (envelopes != null && Envelopes.hideAny(envelopes, delivery.state().sessions().ids())) {
+                // The acceptor did not know all of this client's sessions. The envelopes that it resends hide nothing.
+                window.dropEnvelopes();
+                acceptors.registerAgain(nowNanos);
+                break;
+            }
             long instance = window.next();
             Bytes batch = window.take();
             if (batch == null) {

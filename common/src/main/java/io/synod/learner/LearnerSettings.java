@@ -15,6 +15,8 @@ import java.util.List;
  * @param id the learner's configured id; 0 for the learner inside a client
  * @param ownSessions whether the learner is inside a client. Such a learner skips the instances that were decided
  *     before it started, and follows only the sessions that it is told to expect
+ * @param replicaHere the id of the replica in this learner's process, whose acceptor the learner asks for batches
+ *     first; -1 if there is none. It has no effect unless the cluster consists of replicas
  * @param layout the cluster
  * @param quorums the quorums of the cluster
  * @param sessionFloor the smallest session limits that a cluster may be formed with; only a learner with
@@ -38,6 +40,7 @@ import java.util.List;
 public record LearnerSettings(
         int id,
         boolean ownSessions,
+        int replicaHere,
         ClusterLayout layout,
         Quorums quorums,
         SessionLimits sessionFloor,
@@ -142,6 +145,7 @@ public record LearnerSettings(
         }
     }
 
+    private static final int NO_REPLICA = -1;
     private static final long SILENT_HEARTBEATS = 4;
     private static final long MILLIS = 1_000_000;
 
@@ -169,18 +173,25 @@ public record LearnerSettings(
 
     /** The settings of a configured learner. */
     public static LearnerSettings of(int id, ClusterLayout layout, Quorums quorums) {
-        return defaults(id, false, layout, quorums);
+        return defaults(id, false, id, layout, quorums);
     }
 
     /** The settings of the learner inside a client. */
     public static LearnerSettings ofClient(ClusterLayout layout, Quorums quorums) {
-        return defaults(0, true, layout, quorums);
+        return defaults(0, true, NO_REPLICA, layout, quorums);
     }
 
-    private static LearnerSettings defaults(int id, boolean ownSessions, ClusterLayout layout, Quorums quorums) {
+    /** The settings of the learner inside a client that runs in the process of a replica. */
+    public static LearnerSettings ofClientAt(int replica, ClusterLayout layout, Quorums quorums) {
+        return defaults(0, true, replica, layout, quorums);
+    }
+
+    private static LearnerSettings defaults(int id, boolean ownSessions, int replicaHere, ClusterLayout layout,
+            Quorums quorums) {
         return new LearnerSettings(
                 id,
                 ownSessions,
+                replicaHere,
                 layout,
                 quorums,
                 SessionLimits.FLOOR,
@@ -199,7 +210,8 @@ public record LearnerSettings(
 
     /** Returns a copy with other members. This learner need not be one of them. */
     LearnerSettings withMembers(ClusterLayout members, Quorums newQuorums) {
-        return new LearnerSettings(id, ownSessions, members, newQuorums, sessionFloor, leaseNanos, sourceSilentNanos,
+        return new LearnerSettings(id, ownSessions, replicaHere, members, newQuorums, sessionFloor, leaseNanos,
+                sourceSilentNanos,
                 windowInstances, windowBytesMax, resendInstancesMax, repairNanosMin, repairNanosMax, reportNanos, trim,
                 catchUp,
                 storing);
@@ -244,7 +256,8 @@ public record LearnerSettings(
 
     private LearnerSettings copy(SessionLimits newFloor, long newLeaseNanos, long newSourceSilentNanos,
             int newWindowInstances, long newWindowBytesMax, Trim newTrim, boolean newCatchUp, Storing newStoring) {
-        return new LearnerSettings(id, ownSessions, layout, quorums, newFloor, newLeaseNanos, newSourceSilentNanos,
+        return new LearnerSettings(id, ownSessions, replicaHere, layout, quorums, newFloor, newLeaseNanos,
+                newSourceSilentNanos,
                 newWindowInstances, newWindowBytesMax, Math.min(resendInstancesMax, newWindowInstances),
                 repairNanosMin, repairNanosMax, reportNanos, newTrim, newCatchUp, newStoring);
     }

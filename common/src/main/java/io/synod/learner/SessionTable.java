@@ -70,6 +70,8 @@ final class SessionTable {
     /** The table of streams and consumers. It is null until the log's first append, and always null inside a client. */
     private @Nullable StreamTable streams;
 
+    /** The result of {@link #ids()}; null if sessions were added or removed since the last call. */
+    private @Nullable List<SessionId> ids;
     private SessionLimits limits;
     private long bufferedCost;
     /**
@@ -157,6 +159,14 @@ final class SessionTable {
         return sessions.values();
     }
 
+    /** The ids of the open sessions, in the order in which the sessions were opened. */
+    List<SessionId> ids() {
+        if (ids == null) {
+            ids = List.copyOf(sessions.keySet());
+        }
+        return ids;
+    }
+
     /**
      * Makes the table inside a client follow a session that is about to be opened. The nonce identifies the log entry
      * that will open the session. Call this before that entry is sent.
@@ -206,6 +216,7 @@ final class SessionTable {
                         end(session, SessionEnded.Reason.CLOSED, true);
                     }
                 }
+                case LogEntry.OtherSessions others -> passOver(others);
                 case LogEntry.Values values -> values(values, null, reader.leftOutBytes());
                 case LogEntry.KeyedValue keyed ->
                         values(keyed.value(), keys.named(keyed.key(), instance), reader.leftOutBytes());
@@ -277,6 +288,7 @@ final class SessionTable {
     }
 
     private void add(Session session) {
+        ids = null;
         sessions.put(session.id, session);
         byNonce.put(new Nonce(session.nonceHigh, session.nonceLow), session);
         byIdleness.add(session);
@@ -305,6 +317,21 @@ final class SessionTable {
         return session;
     }
 
+    /** Takes account of other clients' blocks, of which the table inside a client got only a summary. */
+    private void passOver(LogEntry.OtherSessions others) {
+        sessionsCost += bufferedCostMax(others.blocks(), others.bytes());
+        indexKnown = false;
+        others.sessions().forEach(this::use);
+    }
+
+    /**
+     * Returns the most that buffering some blocks can cost. A block that overlaps buffered values is split into pieces.
+     * There are at most twice as many pieces as blocks, so the overhead of two pieces is added for each block.
+     */
+    private static long bufferedCostMax(int blocks, int bytes) {
+        return bytes + 2L * blocks * SessionLimits.BUFFERED_OVERHEAD_BYTES;
+    }
+
     /**
      * Delivers, buffers or drops a block of a session's values. A block with a key has exactly one value.
      *
@@ -313,9 +340,7 @@ final class SessionTable {
      */
     private void values(LogEntry.Values values, @Nullable Digest key, int leftOutBytes) {
         if (uses != null) {
-            // This is the most that buffering the block can cost. A block that overlaps buffered values is split into
-            // pieces. There are at most twice as many pieces as blocks, so the overhead of two pieces is added.
-            sessionsCost += values.body().length() + leftOutBytes + 2 * SessionLimits.BUFFERED_OVERHEAD_BYTES;
+            sessionsCost += bufferedCostMax(1, values.body().length() + leftOutBytes);
         }
         Session session = use(values.session());
         if (session == null) {
@@ -587,6 +612,7 @@ final class SessionTable {
     }
 
     private void remove(Session session) {
+        ids = null;
         sessions.remove(session.id);
         byNonce.remove(new Nonce(session.nonceHigh, session.nonceLow));
         byIdleness.remove(session);

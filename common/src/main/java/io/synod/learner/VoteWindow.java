@@ -228,7 +228,7 @@ final class VoteWindow {
         return true;
     }
 
-    /** Drops the batches that lack the bytes of their values (envelopes). Whole batches are needed from now on. */
+    /** Drops the batches that lack the bytes of their values (envelopes), so that they are requested again. */
     void dropEnvelopes() {
         for (Slot slot : ring) {
             if (slot != null && slot.batch != null && slot.envelopes) {
@@ -237,6 +237,13 @@ final class VoteWindow {
                 slot.batchBallot = null;
             }
         }
+    }
+
+    /** Returns the envelopes of the next instance; null if the window has that instance's whole batch, or no batch. */
+    @Nullable
+    Bytes nextEnvelopes() {
+        Slot slot = find(next);
+        return slot != null && slot.envelopes ? slot.batch : null;
     }
 
     /** The highest instance whose batch has arrived. Instances beyond the window count too. */

@@ -54,6 +54,9 @@ final class Leadership {
     private long fillFirst;
     private long announcedWatermark;
     private long heartbeatNanos = Time.NEVER;
+    private long proposedNanos = Time.NEVER;
+    /** When the batch that waits for the values of further clients is due. */
+    private long batchDueNanos = Time.NO_DEADLINE;
     private long valuesProposed;
     /** The memberships that were proposed and are not known to be decided, by instance. */
     private final TreeMap<Long, LogEntry.Members> changes = new TreeMap<>();
@@ -233,6 +236,7 @@ final class Leadership {
      * @param watermark the highest instance up to which all instances are known to be decided
      */
     void onRound(LogId logId, PhaseOne phaseOne, long watermark, long nowNanos, Effects out) {
+        batchDueNanos = Time.NO_DEADLINE;
         if (!recovered) {
             recover(phaseOne, nowNanos, out);
         }
@@ -254,7 +258,8 @@ final class Leadership {
 
     /**
      * Returns when the next heartbeat is due. The heartbeat comes sooner than usual if no proposal is in flight and no
-     * heartbeat has announced the latest decision yet.
+     * heartbeat has announced the latest decision yet. Under a steady load the votes for the next instance show learners
+     * what they have missed, so the early heartbeat waits until proposals have paused.
      */
     private long nextHeartbeatNanos(long watermark) {
         if (heartbeatNanos == Time.NEVER) {
@@ -262,7 +267,8 @@ final class Leadership {
         }
         boolean tail = pipeline.isIdle() && announcedWatermark < watermark;
         long interval = settings.timing().heartbeatNanos();
-        return heartbeatNanos + (tail ? interval / 10 : interval);
+        long usualNanos = heartbeatNanos + interval;
+        return tail ? Math.min(usualNanos, Math.max(heartbeatNanos, proposedNanos) + interval / 10) : usualNanos;
     }
 
     /** Proposes again, in order, the batches that phase 1 reported, and fills the gaps with no-ops (rule S4). */
@@ -302,6 +308,10 @@ final class Leadership {
             if (!pipeline.hasRoom(Math.min(queue.bytes(), batchBytesMax), complete)) {
                 return;
             }
+            if (!complete && nowNanos < proposedNanos + queue.intervalNanos()) {
+                batchDueNanos = proposedNanos + queue.intervalNanos();
+                return;
+            }
             SubmitQueue.Batch batch =
                     queue.take(batchBytesMax, level >= Levels.LINKS ? clock.millis(nowNanos) : LogEntry.Timestamp.NONE);
             valuesProposed += batch.values();
@@ -325,6 +335,7 @@ final class Leadership {
             changes.put(instance, change);
             fillFirst = Math.max(fillFirst, instance + change.distance() - 1);
         }
+        proposedNanos = nowNanos;
         pipeline.propose(batch, nowNanos, out);
     }
 
@@ -333,7 +344,7 @@ final class Leadership {
         if (former != null) {
             work = Math.min(work, former.nextDeadlineNanos());
         }
-        return Math.min(nextHeartbeatNanos(watermark), work);
+        return Math.min(nextHeartbeatNanos(watermark), Math.min(work, batchDueNanos));
     }
 
     /** Returns whether the leader is still proposing again the batches that phase 1 reported. */

@@ -81,19 +81,23 @@ public record ProposerSettings(
      *     Links allow {@linkplain io.synod.role.Links#batchBytes larger batches}. A value above this limit gets a batch
      *     of its own
      * @param valuesMax the most values in an instance, 1 or more; an entry without values counts as one value
+     * @param intervalNanosPerClient how much each client beyond 16 adds to the time between two batches that are not
+     *     full; 0 if such batches never wait for other clients
      */
-    public record Batching(int valueBytesMax, int batchBytesMax, int valuesMax) {
+    public record Batching(int valueBytesMax, int batchBytesMax, int valuesMax, long intervalNanosPerClient) {
 
         /** The bytes that a datagram with an accept needs in addition to the batch, rounded up generously. */
         public static final int DATAGRAM_OVERHEAD_BYTES = 256;
 
         public static final Batching DEFAULT =
-                new Batching(1 << 20, batchBytes(ProtocolLimits.DATAGRAM_BYTES_MAX), ProtocolLimits.VALUES_MAX);
+                new Batching(1 << 20, batchBytes(ProtocolLimits.DATAGRAM_BYTES_MAX), ProtocolLimits.VALUES_MAX,
+                        200_000);
 
         public Batching {
             SettingRange.requireBetween("valueBytesMax", valueBytesMax, 1, ProtocolLimits.VALUE_BYTES_MAX);
             SettingRange.requireAtLeast("batchBytesMax", batchBytesMax, 64);
             SettingRange.requireBetween("valuesMax", valuesMax, 1, ProtocolLimits.VALUES_MAX);
+            SettingRange.requireAtLeast("intervalNanosPerClient", intervalNanosPerClient, 0);
         }
 
         /** Returns the size of the largest batch whose accept fits a datagram of {@code datagramBytesMax} bytes. */
@@ -102,11 +106,11 @@ public record ProposerSettings(
         }
 
         public Batching withBatchBytesMax(int bytes) {
-            return new Batching(valueBytesMax, bytes, valuesMax);
+            return new Batching(valueBytesMax, bytes, valuesMax, intervalNanosPerClient);
         }
 
         public Batching withValuesMax(int values) {
-            return new Batching(valueBytesMax, batchBytesMax, values);
+            return new Batching(valueBytesMax, batchBytesMax, values, intervalNanosPerClient);
         }
     }
 

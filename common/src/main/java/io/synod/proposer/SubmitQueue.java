@@ -91,6 +91,7 @@ final class SubmitQueue {
     private final ProposerSettings.Queue limits;
     private final ArrayDeque<Pending> queue = new ArrayDeque<>();
     private final TakenNumbers taken;
+    private final BatchSpacing spacing;
     private final List<Pending> judged = new ArrayList<>();
     private final EntryWriter writer = new EntryWriter(1 << 16);
     private long bytes;
@@ -99,6 +100,7 @@ final class SubmitQueue {
     SubmitQueue(ProposerSettings.Batching batching, ProposerSettings.Queue limits) {
         this.batching = batching;
         this.limits = limits;
+        this.spacing = new BatchSpacing(batching.intervalNanosPerClient());
         this.taken = new TakenNumbers(limits.sessionsMax());
     }
 
@@ -113,6 +115,7 @@ final class SubmitQueue {
     Reason offer(long client, Bytes entries, boolean open, long nowNanos) {
         judged.clear();
         taken.advance(nowNanos);
+        spacing.onSubmit(client, nowNanos);
         Reason refusal = judge(client, entries);
         if (refusal == null && !judged.isEmpty()) {
             refusal = open ? admit() : Reason.OVERLOADED;
@@ -132,6 +135,9 @@ final class SubmitQueue {
             int end = reader.position();
             switch (entry) {
                 case LogEntry.Genesis unused -> {
+                    return Reason.MALFORMED;
+                }
+                case LogEntry.OtherSessions unused -> {
                     return Reason.MALFORMED;
                 }
                 case LogEntry.LevelMark unused -> {
@@ -285,6 +291,11 @@ final class SubmitQueue {
         Pending part = new Pending(head.client, ValueBlocks.cut(block, 0, count));
         bytes += rest.bytes + part.bytes - head.bytes;
         return part;
+    }
+
+    /** Returns how long after the previous batch the queued entries may be proposed, if they do not fill a batch. */
+    long intervalNanos() {
+        return spacing.intervalNanos(queue.size());
     }
 
     /** Forgets which values were queued recently, because a leadership begins or ends. */

@@ -21,6 +21,7 @@ import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
+import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
@@ -60,6 +61,8 @@ public enum Durability {
             // delivered.
             case Form unused -> AFTER_COMMIT;
             case RegisterLearner unused -> AFTER_COMMIT;
+            // This message adds to a registration, so it must not overtake that registration.
+            case OwnSessions unused -> AFTER_COMMIT;
             // These messages are hints, so nothing unsafe follows if the state that they describe is lost. A beacon may
             // name a promise that is not durable yet. That may cost a proposer a ballot, but never changes a decision.
             case AcceptorBeacon unused -> NOW;

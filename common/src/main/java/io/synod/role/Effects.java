@@ -2,6 +2,7 @@ package io.synod.role;
 
 import io.synod.protocol.NodeId;
 import io.synod.protocol.membership.Memberships;
+import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +18,16 @@ public final class Effects {
     /**
      * A message and its destination. The destination is the sender's own node if the message is for another role of
      * that node.
+     *
+     * @param mayWait whether the node may hold the message back briefly; see {@link Effects#sendVote}
      */
-    public record Outgoing(NodeId to, Message message) {}
+    public record Outgoing(NodeId to, Message message, boolean mayWait) {
+
+        /** Creates an entry for a message that must not be held back. */
+        public Outgoing(NodeId to, Message message) {
+            this(to, message, false);
+        }
+    }
 
     private final List<Write> writes = new ArrayList<>();
     private final List<Outgoing> now = new ArrayList<>();
@@ -31,7 +40,7 @@ public final class Effects {
      * type of the message.
      */
     public void send(NodeId to, Message message) {
-        (Durability.of(message) == Durability.NOW ? now : afterCommit).add(new Outgoing(to, message));
+        add(new Outgoing(to, message));
     }
 
     /** Sends a message to each of several nodes. */
@@ -39,6 +48,18 @@ public final class Effects {
         for (int i = 0; i < to.size(); i++) {
             send(to.get(i), message);
         }
+    }
+
+    /**
+     * Sends a vote like any other message, unless {@code mayWait} is true. The node may then hold the vote back for a few
+     * milliseconds, so that the next votes can share its datagram.
+     */
+    public void sendVote(NodeId to, Accepted vote, boolean mayWait) {
+        add(new Outgoing(to, vote, mayWait));
+    }
+
+    private void add(Outgoing outgoing) {
+        (Durability.of(outgoing.message()) == Durability.NOW ? now : afterCommit).add(outgoing);
     }
 
     /** Records a write; it becomes durable with the next group commit. */

@@ -26,6 +26,7 @@ import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
+import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
@@ -93,6 +94,7 @@ public enum Routing {
             case Located unused -> CONFIGURED_LEARNER;
             case KeyLocated unused -> CONFIGURED_LEARNER;
             case Submit unused -> CLIENT;
+            case OwnSessions unused -> CLIENT;
             case Locate unused -> CLIENT;
             case LocateKey unused -> CLIENT;
             case Challenge unused -> ANY_NODE;

@@ -20,6 +20,12 @@ public interface DatagramSink {
      */
     void send(NodeId to, @Nullable SocketAddress learned, ByteBuffer datagram);
 
+    /**
+     * Lets the datagrams that were given so far leave now, if the sink would otherwise collect them until the round
+     * ends. Called on the loop's thread.
+     */
+    default void push() {}
+
     /** Returns the size of this node's receive buffer in bytes, 1 or more. Called on the loop's thread. */
     default int receiveBufferBytes() {
         return 1 << 20;

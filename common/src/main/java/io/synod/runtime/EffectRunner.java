@@ -1,8 +1,6 @@
 package io.synod.runtime;
 
-import io.synod.protocol.NodeId;
 import io.synod.protocol.codec.MessageSize;
-import io.synod.protocol.message.Message;
 import io.synod.role.Effects;
 import io.synod.role.Effects.Outgoing;
 import io.synod.role.Output;
@@ -42,7 +40,7 @@ final class EffectRunner {
     /** Takes the messages that may be sent now. */
     @FunctionalInterface
     interface Post {
-        void post(NodeId to, Message message);
+        void post(Outgoing outgoing);
     }
 
     /** Is notified when each commit begins and when it is durable, in the order of the commits. */
@@ -91,7 +89,7 @@ final class EffectRunner {
         handOver();
         List<Outgoing> now = effects.now();
         for (int i = 0; i < now.size(); i++) {
-            post.post(now.get(i).to(), now.get(i).message());
+            post.post(now.get(i));
         }
         List<Output> handedOn = effects.outputs();
         for (int i = 0; i < handedOn.size(); i++) {
@@ -184,7 +182,7 @@ final class EffectRunner {
         }
         if (nextGroup.isEmpty() && !isCommitInFlight()) {
             for (int i = 0; i < afterCommit.size(); i++) {
-                post.post(afterCommit.get(i).to(), afterCommit.get(i).message());
+                post.post(afterCommit.get(i));
             }
             return;
         }
@@ -230,7 +228,7 @@ final class EffectRunner {
     private void release() {
         for (Outgoing next = behindInFlight.pollFirst(); next != null; next = behindInFlight.pollFirst()) {
             waitingBytes -= MessageSize.of(next.message());
-            post.post(next.to(), next.message());
+            post.post(next);
         }
     }
 

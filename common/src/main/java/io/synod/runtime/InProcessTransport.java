@@ -101,6 +101,20 @@ final class InProcessTransport implements Transport {
         if (socket != null) {
             socket.flush();
         }
+        handOver();
+    }
+
+    @Override
+    public void push() {
+        host.awaitRunning();
+        if (socket != null) {
+            socket.push();
+        }
+        handOver();
+    }
+
+    /** Puts the datagrams for nodes of the in-process network into the queues of those nodes. */
+    private void handOver() {
         for (Datagram datagram : outgoing) {
             datagram.destination.take(datagram, host);
         }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The end of a round consists of one or more passes. In a pass, each role ends its round, and the effects of all
  * roles are carried out. If the node's roles have sent messages to each other, these messages are delivered and another
  * pass follows. An exception from a role means that a rule is broken. Then no effect of that pass is carried out, no
- * datagram of the round is sent, and the node does nothing more.
+ * further datagram is sent, and the node does nothing more.
  */
 public final class Node {
 
@@ -309,8 +309,6 @@ public final class Node {
         Throwable cause = runner.storageFailure();
         if (cause != null && !storageFailureReported) {
             storageFailureReported = true;
-            // No vote may be sent after a failed sync (rule S2), not even a vote that is already queued in a link.
-            links.giveUp();
             for (Role role : roles) {
                 role.onStorageFailed(cause.toString(), nowNanos, effects);
             }
@@ -339,7 +337,12 @@ public final class Node {
      * Storage reports that a commit failed. The node never again sends a message that states a promise or an accept.
      */
     public void commitFailed(long number, Throwable cause, long nowNanos) {
-        report(() -> runner.commitFailed(number, cause), nowNanos);
+        report(() -> {
+            runner.commitFailed(number, cause);
+            // No vote may be sent after a failed sync (rule S2), not even a vote that waits in a link or a bundle.
+            links.giveUp();
+            outbox.dropVotes();
+        }, nowNanos);
     }
 
     private void report(Runnable report, long nowNanos) {
@@ -480,9 +483,10 @@ public final class Node {
     }
 
     @SuppressWarnings("ReferenceEquality") // detects one message object that was recorded for several roles
-    private void post(NodeId to, Message message) {
-        if (!to.equals(self)) {
-            outbox.post(to, message);
+    private void post(Effects.Outgoing outgoing) {
+        Message message = outgoing.message();
+        if (!outgoing.to().equals(self)) {
+            outbox.post(outgoing);
         } else if (message != lastLocal) {
             // A message for several roles of this node is recorded once for each role. It is queued only once, because
             // delivery gives it to all of those roles.

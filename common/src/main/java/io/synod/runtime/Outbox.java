@@ -11,14 +11,19 @@ import io.synod.protocol.codec.LinkFragment;
 import io.synod.protocol.codec.MessageSize;
 import io.synod.protocol.codec.SenderHeader;
 import io.synod.protocol.membership.Memberships;
+import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.seal.DatagramCipher;
+import io.synod.role.Effects.Outgoing;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +39,11 @@ final class Outbox {
      * first datagram to that peer carries the response.
      */
     private static final int RESPONSES = 16;
+    /**
+     * If a link sends at least this many datagrams, they leave before the next link is served. The peer can then work on
+     * them while this node seals the datagrams for other peers.
+     */
+    private static final int PUSHED_DATAGRAMS_MIN = 4;
 
     private final NodeSettings settings;
     private final PeerGuard peers;
@@ -46,6 +56,8 @@ final class Outbox {
     private final ArrayDeque<DatagramWriter> pool = new ArrayDeque<>();
     private final ArrayDeque<Peer> open = new ArrayDeque<>();
 
+    /** The peers whose bundles may hold votes. */
+    private final Set<Peer> bundling = new LinkedHashSet<>();
     private Memberships memberships;
 
     /**
@@ -101,34 +113,57 @@ final class Outbox {
 
     /**
      * Returns the time at which the outbox next needs a round, or {@link Long#MAX_VALUE} if it needs none. It needs a
-     * round when a link is due to send, or when a datagram must stop waiting for more votes.
+     * round when a link is due to send, or when a bundle of votes is due.
      */
     long nextDeadlineNanos() {
         return Math.min(deadlineNanos, linksDueNanos);
     }
 
-    /** Adds a message to the datagram for a node. A message for an unknown client is dropped and counted. */
-    void post(NodeId to, Message message) {
-        Peer peer = peers.find(to);
+    /**
+     * Adds a message to the datagram for a node, or to that node's bundle of votes. A message for an unknown client is
+     * dropped and counted.
+     */
+    void post(Outgoing outgoing) {
+        Peer peer = peers.find(outgoing.to());
         if (peer == null) {
             counters.countUnknownDestination();
+        } else if (outgoing.mayWait() && peer.open == null && outgoing.message() instanceof Accepted vote) {
+            peer.votes.add(vote, links.areUsed() && links.of(peer).isShort(), nowNanos);
+            bundling.add(peer);
+            hasNews = true;
         } else {
-            post(peer, message);
+            post(peer, outgoing.message());
         }
     }
 
     /**
-     * Adds a message to the datagram for a peer. A message that was recorded for several roles of that peer is added
-     * only once.
+     * Adds a message to the datagram for a peer, after any votes that were held back. A message that was recorded for
+     * several roles of that peer is added only once.
      */
     @SuppressWarnings("ReferenceEquality") // detects one message object that was recorded for several roles
     void post(Peer peer, Message message) {
-        if (peer.last == message) {
-            return;
+        if (peer.last != message) {
+            releaseVotes(peer);
+            peer.votes.onSentAtOnce(message, nowNanos);
+            append(peer, message);
         }
+    }
+
+    private void releaseVotes(Peer peer) {
+        for (Accepted vote = peer.votes.poll(); vote != null; vote = peer.votes.poll()) {
+            append(peer, vote);
+        }
+    }
+
+    /** Drops the votes that are held back. */
+    void dropVotes() {
+        bundling.forEach(peer -> peer.votes.clear());
+        bundling.clear();
+    }
+
+    private void append(Peer peer, Message message) {
         DatagramWriter writer = writerFor(peer);
         peer.last = message;
-        peer.votes.added(message);
         hasNews = true;
         counters.countMessageSent();
         if (links.areUsed() && links.of(peer).offer(message, nowNanos)) {
@@ -201,17 +236,20 @@ final class Outbox {
     /** Sends the fragments that the link to a peer may send now, and an acknowledgement if one is due. */
     private void serveLink(Peer peer) {
         Link link = links.of(peer);
-        link.transmit((fragment, message) -> postFragment(peer, fragment, message), nowNanos);
         if (link.acknowledgeNanos() <= nowNanos) {
+            releaseVotes(peer);
             writerFor(peer);
-            peer.votes.hurry();
+        }
+        long sequenceBefore = sequence;
+        link.transmit((fragment, message) -> postFragment(peer, fragment, message), nowNanos);
+        if (sequence - sequenceBefore >= PUSHED_DATAGRAMS_MIN) {
+            open.remove(peer);
+            close(peer);
+            network.push();
         }
     }
 
     private void postFragment(Peer peer, LinkFragment fragment, EncodedMessage message) {
-        if (peer.open == null || fragment.urgent() || fragment.index() > 0) {
-            peer.votes.hurry();
-        }
         DatagramWriter writer = writerFor(peer);
         if (!writer.append(fragment, message)) {
             send(peer, writer);
@@ -219,27 +257,44 @@ final class Outbox {
         }
     }
 
-    /** Sends the datagrams under construction, except those that are held back to collect more votes. */
+    /** Sends the datagrams under construction, and then the bundles of votes that are due. */
     void endRound() {
-        links.forEachActive(this::serveLink);
+        do {
+            sendOpen();
+        } while (releaseDueVotes());
         hasNews = false;
-        deadlineNanos = Long.MAX_VALUE;
-        for (int left = open.size(); left > 0; left--) {
-            Peer peer = open.removeFirst();
-            if (peer.votes.endRound(nowNanos)) {
-                peer.last = null;
-                open.addLast(peer);
-                deadlineNanos = Math.min(deadlineNanos, peer.votes.deadlineNanos());
-            } else {
-                close(peer);
-            }
-        }
-        large.clear();
         linksDueNanos = links.endRound(nowNanos);
     }
 
-    /** Sends all datagrams under construction. */
+    /** Puts the bundles that are due into datagrams. Returns whether any bundle was due. */
+    private boolean releaseDueVotes() {
+        boolean released = false;
+        deadlineNanos = Long.MAX_VALUE;
+        for (Iterator<Peer> each = bundling.iterator(); each.hasNext();) {
+            Peer peer = each.next();
+            if (peer.votes.isEmpty()) {
+                each.remove();
+            } else if (peer.votes.deadlineNanos() - nowNanos > 0) {
+                deadlineNanos = Math.min(deadlineNanos, peer.votes.deadlineNanos());
+            } else {
+                if (!released) {
+                    // Clients may be waiting for the earlier datagrams, and sealing a bundle with batches takes time.
+                    network.push();
+                    released = true;
+                }
+                releaseVotes(peer);
+            }
+        }
+        return released;
+    }
+
+    /** Sends all datagrams under construction, and all votes that are held back. */
     void flush() {
+        bundling.forEach(this::releaseVotes);
+        sendOpen();
+    }
+
+    private void sendOpen() {
         links.forEachActive(this::serveLink);
         for (Peer peer = open.pollFirst(); peer != null; peer = open.pollFirst()) {
             close(peer);
@@ -254,6 +309,7 @@ final class Outbox {
             peer.last = null;
         }
         pool.clear();
+        dropVotes();
     }
 
     private DatagramWriter writerFor(Peer peer) {
@@ -266,13 +322,7 @@ final class Outbox {
         }
         DatagramWriter writer = take();
         peer.open = writer;
-        if (peer.node.type() == NodeType.CLIENT && deadlineNanos != Long.MAX_VALUE) {
-            // A client is waiting for this datagram. So queue it ahead of the datagrams that were held back to collect
-            // more votes.
-            open.addFirst(peer);
-        } else {
-            open.addLast(peer);
-        }
+        open.addLast(peer);
         if (peer.response != null && peer.responsesLeft > 0) {
             peer.responsesLeft--;
             writer.append(peer.response, MessageSize.of(peer.response));

@@ -97,8 +97,8 @@ final class Peer {
     @Nullable
     DatagramWriter open;
 
-    /** Tells {@link Outbox} whether to hold back the peer's datagram, so that more votes can be added to it. */
-    final VoteBundle votes;
+    /** The votes that are held back for this peer. */
+    final VoteBundle votes = new VoteBundle();
 
     /**
      * The last message that was posted to the peer in this round. {@link Outbox} uses this field so that a message for
@@ -131,7 +131,6 @@ final class Peer {
 
     Peer(NodeId node) {
         this.node = node;
-        this.votes = new VoteBundle(node.type());
         this.sender = new Sender(node, 0);
         this.receiverBytes = DatagramCipher.receiverBytes(node);
     }

@@ -100,6 +100,11 @@ public class UdpTransport implements Transport {
         }
     }
 
+    @Override
+    public void push() {
+        flush();
+    }
+
     private void transmitAndClear() {
         try {
             transmit(outgoing);

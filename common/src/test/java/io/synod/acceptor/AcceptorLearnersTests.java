@@ -98,9 +98,9 @@ class AcceptorLearnersTests {
         register(AcceptorBench.client(40), true);
 
         assertThat(bench.accept(BALLOT, 1, VALUE)).containsExactlyInAnyOrder(
-                new Outgoing(AcceptorBench.LAYOUT.learner(0), WITH_VALUE),
-                new Outgoing(NodeId.client(40), WITH_VALUE), new Outgoing(AcceptorBench.LAYOUT.learner(1), VOTE),
-                new Outgoing(AcceptorBench.LAYOUT.proposer(0), VOTE));
+                new Outgoing(AcceptorBench.LAYOUT.learner(0), WITH_VALUE, true),
+                new Outgoing(NodeId.client(40), WITH_VALUE), new Outgoing(AcceptorBench.LAYOUT.learner(1), VOTE, true),
+                new Outgoing(AcceptorBench.LAYOUT.proposer(0), VOTE, true));
     }
 
     @Test
@@ -141,7 +141,7 @@ class AcceptorLearnersTests {
             effects.clear();
             acceptor.onMessage(replica, new Accept(BALLOT, 1, VALUE), 0, effects);
             assertThat(effects.afterCommit())
-                    .containsExactly(new Outgoing(replica.node(), wish == 2 ? WITH_VALUE : VOTE));
+                    .containsExactly(new Outgoing(replica.node(), wish == 2 ? WITH_VALUE : VOTE, true));
         }
     }
 

@@ -241,6 +241,38 @@ class AcceptorTrackerTests {
     }
 
     @Test
+    void aClientInTheProcessOfAReplicaAsksThatReplica() {
+        for (int replica = 0; replica < 3; replica++) {
+            LearnerSettings settings =
+                    LearnerSettings.ofClientAt(replica, new ClusterLayout(3, 3, 3, true), Quorums.majority(3))
+                            .withTiming(1_000_000, 1_000_000_000);
+            assertThat(new AcceptorTracker(settings, LogId.UNKNOWN, new SplittableRandom(1)).source())
+                    .isEqualTo(replica);
+        }
+    }
+
+    @Test
+    void aReplicaReturnsToItsOwnAcceptorAfterAWhile() {
+        LearnerHarness replica = new LearnerHarness(
+                LearnerSettings.of(0, new ClusterLayout(3, 3, 3, true), Quorums.majority(3))).start().register(0);
+
+        assertThat(sourceAfterHearing(replica, 1, 1, 2)).isEqualTo(1);
+        assertThat(sourceAfterHearing(replica, 2, 0, 1, 2)).isEqualTo(1);
+        assertThat(sourceAfterHearing(replica, 3, 1, 2)).isEqualTo(1);
+        assertThat(sourceAfterHearing(replica, 1, 0, 1, 2)).isZero();
+    }
+
+    private static int sourceAfterHearing(LearnerHarness replica, int seconds, int... acceptors) {
+        for (int beat = 0; beat < 20 * seconds; beat++) {
+            for (int acceptor : acceptors) {
+                replica.beacon(acceptor, 0, 0);
+            }
+            replica.pass(50 * LearnerHarness.MILLIS);
+        }
+        return replica.learner.view(replica.now).valueSource();
+    }
+
+    @Test
     void aReplicaThatIsNoMemberYetAsksOneThatIs() {
         LearnerSettings settings = LearnerSettings.of(3, new ClusterLayout(3, 3, 3, true), Quorums.majority(3));
         assertThat(new AcceptorTracker(settings, LogId.UNKNOWN, new SplittableRandom(1)).source()).isBetween(0, 2);

@@ -34,6 +34,23 @@ class LeadershipTests {
     }
 
     @Test
+    void theLatestDecisionIsAnnouncedEarlyOnlyWhenProposalsPause() {
+        ProposerRig rig = ProposerRig.leader(three());
+        for (int number = 1; number <= 20; number++) {
+            rig.submit(number, ProposerRig.block(number, 1));
+            rig.round();
+            rig.everybodyAccepts();
+            rig.pass(MILLI);
+            assertThat(rig.messages(Heartbeat.class)).isEmpty();
+        }
+
+        rig.pass(5 * MILLI);
+
+        assertThat(rig.messages(Heartbeat.class)).extracting(Heartbeat::watermark)
+                .containsOnly(rig.proposer.view(rig.now).watermark());
+    }
+
+    @Test
     void nobodyIsPreemptedWhileAQuorumHearsALeader() {
         ProposerRig rig = new ProposerRig(three());
         for (int i = 0; i < 40; i++) {

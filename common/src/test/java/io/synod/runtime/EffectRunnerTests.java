@@ -250,12 +250,12 @@ class EffectRunnerTests {
         return new EffectRunner(
                 this::commit,
                 output -> events.add("output " + ((RecordingRole.TestOutput) output).number()),
-                (to, message) -> events.add(
-                        switch (message) {
+                outgoing -> events.add(
+                        switch (outgoing.message()) {
                             case Heartbeat heartbeat -> "now " + heartbeat.watermark();
                             case Trimmed trimmed -> "after " + trimmed.trimPoint();
                             case Accepted accepted -> "after " + accepted.instance();
-                            default -> throw new AssertionError(message);
+                            default -> throw new AssertionError(outgoing);
                         }),
                 new EffectRunner.CommitListener() {
                     @Override

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.LogId;
 import io.synod.protocol.NodeType;
+import io.synod.protocol.StorageId;
 import io.synod.protocol.message.Accepted;
+import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.Trimmed;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +34,10 @@ class VoteBundleTests {
         for (int i = 0; i < instances; i++) {
             instance++;
             Accepted vote = new Accepted(new Ballot(1, 1, 7), instance, 0, null);
-            acceptor.role().onNextRound.add(effects -> effects.send(List.of(client.name, learner.name), vote));
+            acceptor.role().onNextRound.add(effects -> {
+                effects.sendVote(learner.name, vote, true);
+                effects.sendVote(client.name, vote, false);
+            });
             round(cluster.now + apartNanos);
         }
     }
@@ -63,7 +68,7 @@ class VoteBundleTests {
     void whenTheStreamEndsTheRestLeavesAtTheNodesDeadline() {
         vote(STREAM + 2, CLOSE_NANOS);
         assertThat(held()).isEqualTo(2);
-        assertThat(acceptor.node.nextDeadlineNanos()).isEqualTo(cluster.now + VoteBundle.GAP_NANOS);
+        assertThat(acceptor.node.nextDeadlineNanos()).isEqualTo(cluster.now + VoteBundle.LULL_NANOS_MIN);
 
         round(acceptor.node.nextDeadlineNanos());
 
@@ -84,7 +89,56 @@ class VoteBundleTests {
 
     @Test
     void votesThatAreFarApartDoNotWait() {
-        vote(STREAM + 1, VoteBundle.GAP_NANOS);
+        vote(STREAM + 1, VoteBundle.LULL_NANOS_MIN);
+
+        assertThat(held()).isZero();
+    }
+
+    @Test
+    void votesAtThePaceOfADiskAreBundledOnlyOverAShortLinkAndWithinTheLimit() {
+        long apartNanos = 1_500_000;
+        for (boolean hasShortLink : new boolean[] {true, false}) {
+            VoteBundle bundle = new VoteBundle();
+            for (long i = 1; i <= STREAM + 3; i++) {
+                bundle.add(new Accepted(new Ballot(1, 1, 7), i, 0, null), hasShortLink, i * apartNanos);
+                if (i <= STREAM) {
+                    bundle.clear();
+                }
+            }
+
+            assertThat(bundle.deadlineNanos() - (STREAM + 1) * apartNanos)
+                    .isEqualTo(hasShortLink ? VoteBundle.HELD_NANOS_MAX : 0);
+        }
+    }
+
+    @Test
+    void aHiccupInALongStreamEndsBundlingOnlyBriefly() {
+        vote(STREAM, CLOSE_NANOS);
+        vote(1, 10 * VoteBundle.HELD_NANOS_MAX);
+        assertThat(held()).isZero();
+
+        vote(9, CLOSE_NANOS);
+
+        assertThat(held()).isEqualTo(2);
+    }
+
+    @Test
+    void whoHasJustAskedForAReadGetsTheNextVotesAtOnce() {
+        vote(STREAM, CLOSE_NANOS);
+        acceptor.role().sendNextRound(learner.name, new ReadAnswer(1, new LogId(1), new StorageId(1, 1), instance));
+        round(cluster.now + 1);
+
+        vote(1, CLOSE_NANOS);
+
+        assertThat(held()).isZero();
+    }
+
+    @Test
+    void aNodeThatStopsSendsTheVotesThatItHolds() {
+        vote(STREAM + 2, CLOSE_NANOS);
+
+        acceptor.node.stop(cluster.now);
+        cluster.deliverAll();
 
         assertThat(held()).isZero();
     }

@@ -34,6 +34,7 @@ import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
+import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.PrefixHash;
 import io.synod.protocol.message.Prepare;
@@ -86,6 +87,7 @@ final class MessageDecoder {
                     case PREEMPTED -> new Preempted(ballot(in), ballot(in), instance(in));
                     case ACCEPT_REFUSED -> acceptRefused(in);
                     case TRIMMED -> new Trimmed(instance(in));
+                    case OWN_SESSIONS -> ownSessions(in);
                     case CLOCK_READING -> new ClockReading(millis(in));
                     case HEARTBEAT -> new Heartbeat(logId(in), ballot(in), instance(in));
                     case ACCEPTOR_STATE -> acceptorState(in);
@@ -322,6 +324,15 @@ final class MessageDecoder {
             storageIds.add(storageId(in));
         }
         return storageIds;
+    }
+
+    private static OwnSessions ownSessions(WireReader in) {
+        int count = in.requireCount(in.getUnsignedByte(), OwnSessions.SESSIONS_MAX, MessageSize.SESSION_ID);
+        List<SessionId> sessions = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            sessions.add(sessionId(in));
+        }
+        return new OwnSessions(sessions);
     }
 
     private static SessionId sessionId(WireReader in) {

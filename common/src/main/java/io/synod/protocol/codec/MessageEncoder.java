@@ -29,6 +29,7 @@ import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
+import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.PrefixHash;
 import io.synod.protocol.message.Prepare;
@@ -76,6 +77,12 @@ final class MessageEncoder {
                 out.putLong(refused.instance()).put(Codes.of(refused.reason()));
             }
             case Trimmed trimmed -> out.putLong(trimmed.trimPoint());
+            case OwnSessions own -> {
+                out.put((byte) own.sessions().size());
+                for (SessionId session : own.sessions()) {
+                    sessionId(session, out);
+                }
+            }
             case ClockReading reading -> out.putLong(reading.millis());
             case Heartbeat heartbeat -> {
                 out.putLong(heartbeat.logId().value());

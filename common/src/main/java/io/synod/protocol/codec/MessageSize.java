@@ -23,6 +23,7 @@ import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
+import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
@@ -70,6 +71,7 @@ public final class MessageSize {
             case Preempted unused -> BALLOT + BALLOT + INSTANCE;
             case AcceptRefused unused -> BALLOT + INSTANCE + 1;
             case Trimmed unused -> INSTANCE;
+            case OwnSessions own -> 1 + own.sessions().size() * SESSION_ID;
             case ClockReading unused -> Long.BYTES;
             case Heartbeat unused -> LOG_ID + BALLOT + INSTANCE;
             case AcceptorBeacon unused -> STORAGE_ID + LOG_ID + 1 + BALLOT + BALLOT + 8 + 3 * INSTANCE + 8 + 1;

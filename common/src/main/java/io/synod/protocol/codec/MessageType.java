@@ -22,6 +22,7 @@ import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
+import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
@@ -68,6 +69,7 @@ public enum MessageType {
     ECHO_REPLY(26, ChallengeResponse.class),
     LOCATE(27, Locate.class),
     LOCATED(28, Located.class),
+    OWN_SESSIONS(30, OwnSessions.class),
     CLOCK_READING(31, ClockReading.class),
     LOCATE_KEY(32, LocateKey.class),
     KEY_LOCATED(33, KeyLocated.class),
@@ -113,11 +115,11 @@ public enum MessageType {
     /**
      * Returns whether a code is retired. Only earlier builds of protocol level 2 send messages with retired codes.
      * Receivers skip such a message instead of rejecting its datagram, because the datagram's other messages are valid.
-     * Level 3 reuses the highest retired code for {@link ClockReading}. Older level-3 builds do not know that message,
-     * and the reused code makes them skip it.
+     * Level 3 reuses two retired codes, for {@link OwnSessions} and {@link ClockReading}. Older level-3 builds do not
+     * know these messages, and the reused codes make those builds skip the messages.
      */
     static boolean isRetired(int code, int level) {
-        return code >= RETIRED_FIRST && code <= RETIRED_LAST && (level < Levels.LINKS || code != CLOCK_READING.code);
+        return code >= RETIRED_FIRST && code <= RETIRED_LAST && (level < Levels.LINKS || ofCode(code) == null);
     }
 
     /**
@@ -158,6 +160,7 @@ public enum MessageType {
             case ChallengeResponse unused -> ECHO_REPLY;
             case Locate unused -> LOCATE;
             case Located unused -> LOCATED;
+            case OwnSessions unused -> OWN_SESSIONS;
             case ClockReading unused -> CLOCK_READING;
             case LocateKey unused -> LOCATE_KEY;
             case KeyLocated unused -> KEY_LOCATED;

@@ -14,6 +14,8 @@ final class EntryLayout {
     static final int KIND_KEYED_VALUE = 6;
 
     static final int KIND_MEMBERS = 7;
+    /** The kind of the entry that replaces the blocks of other clients in {@link Envelopes}. */
+    static final int KIND_OTHER_SESSIONS = 122;
 
     /**
      * The kind of the timestamp entry that ends a batch, from protocol level {@link io.synod.protocol.Levels#LINKS} on.
@@ -51,6 +53,9 @@ final class EntryLayout {
      * of the omitted values.
      */
     static final int ENVELOPE_BODY_BYTES = VALUES_PREFIX_BYTES + 4;
+
+    /** The size of the fields before the sessions of a summary: the count of blocks and their total length. */
+    static final int OTHERS_PREFIX_BYTES = 4 + 4;
 
     /** The size of the fields before the key of a keyed value: the session, the value's number and the key's length. */
     static final int KEYED_PREFIX_BYTES = SESSION_BODY_BYTES + 8 + 1;

@@ -6,6 +6,7 @@ import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.SessionLimits;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,6 +116,7 @@ public final class EntryReader {
                     length == Long.BYTES && level >= Levels.LINKS ? new LogEntry.Timestamp(in.getLong()) : null;
             case EntryLayout.KIND_LEVEL_MARK -> length == 0 && level >= Levels.LINKS ? new LogEntry.LevelMark() : null;
             case EntryLayout.KIND_ENVELOPE, EntryLayout.KIND_KEYED_ENVELOPE -> envelope(kind, length);
+            case EntryLayout.KIND_OTHER_SESSIONS -> otherSessions(length);
             default -> null;
         };
     }
@@ -193,6 +195,22 @@ public final class EntryReader {
         LogEntry.Values empty = new LogEntry.Values(session, firstNumber, count, Envelopes.emptyValues(count));
         leftOutBytes = bodyBytes - empty.body().length();
         return keyed ? new LogEntry.KeyedValue(Envelopes.ANY_KEY, empty) : empty;
+    }
+
+    private @Nullable LogEntry otherSessions(int length) {
+        int setBytes = length - EntryLayout.OTHERS_PREFIX_BYTES;
+        if (!ofEnvelopes || setBytes < 0) {
+            return null;
+        }
+        int blocks = in.getInt();
+        int bytes = in.getInt();
+        if (blocks > ProtocolLimits.ENTRIES_MAX || bytes < 0 || bytes > envelopedBytesLeft) {
+            return null;
+        }
+        envelopedBytesLeft -= bytes;
+        List<SessionId> sessions = SessionSets.decode(batch.slice(in.position(), setBytes), blocks);
+        in.position(in.position() + setBytes);
+        return sessions == null ? null : new LogEntry.OtherSessions(sessions, blocks, bytes);
     }
 
     private @Nullable LogEntry members(int length) {

@@ -72,6 +72,15 @@ public final class EntryWriter {
         putInt(block.body().length());
     }
 
+    /** Adds the entry that replaces the blocks of other clients in {@link Envelopes}. */
+    void otherSessions(LogEntry.OtherSessions others) {
+        Bytes sessions = SessionSets.encode(others.sessions());
+        header(EntryLayout.KIND_OTHER_SESSIONS, EntryLayout.OTHERS_PREFIX_BYTES + sessions.length());
+        putInt(others.blocks());
+        putInt(others.bytes());
+        put(sessions);
+    }
+
     public EntryWriter renew(SessionId session) {
         return session(EntryLayout.KIND_RENEW, session);
     }

@@ -2,6 +2,9 @@ package io.synod.protocol.entry;
 
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
+import io.synod.protocol.SessionId;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,14 +39,38 @@ public final class Envelopes {
         EntryWriter writer = new EntryWriter(BATCH_BYTES_MIN);
         int start = 0;
         for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
+            Bytes encoded = batch.slice(start, reader.position() - start);
             switch (entry) {
-                case LogEntry.Values block when ValueBlocks.isWellFormed(block) -> writer.envelope(block, false);
-                case LogEntry.KeyedValue keyed -> writer.envelope(keyed.value(), true);
-                default -> writer.encoded(batch.slice(start, reader.position() - start));
+                case LogEntry.Values block -> write(block, false, encoded, writer);
+                case LogEntry.KeyedValue keyed -> write(keyed.value(), true, encoded, writer);
+                default -> writer.encoded(encoded);
             }
             start = reader.position();
         }
         return reader.isMalformed() || writer.length() > batch.length() / 2 ? null : writer.take();
+    }
+
+    /** Writes the envelope of a block. A block whose lengths do not add up is written as it was encoded. */
+    static void write(LogEntry.Values block, boolean keyed, Bytes encoded, EntryWriter writer) {
+        if (ValueBlocks.isWellFormed(block)) {
+            writer.envelope(block, keyed);
+        } else {
+            writer.encoded(encoded);
+        }
+    }
+
+    /**
+     * Returns whether the envelopes summarize any of a client's sessions as {@link LogEntry.OtherSessions}. Such
+     * envelopes do not show the client what became of its values.
+     */
+    public static boolean hideAny(Bytes envelopes, List<SessionId> own) {
+        EntryReader reader = new EntryReader(envelopes, Levels.LINKS, true);
+        for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
+            if (entry instanceof LogEntry.OtherSessions others && !Collections.disjoint(others.sessions(), own)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the body of a block of {@code count} empty values. */

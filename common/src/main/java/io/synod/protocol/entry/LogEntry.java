@@ -7,6 +7,7 @@ import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.MembershipBytes;
 import io.synod.protocol.membership.Memberships;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One entry of a batch. {@code docs/wire-format.md} specifies the bytes. */
@@ -142,4 +143,14 @@ public sealed interface LogEntry {
      * @param value a well-formed block that holds the one value
      */
     record KeyedValue(Bytes key, Values value) implements LogEntry {}
+
+    /**
+     * A summary of the blocks that belong to other clients. It appears only in the
+     * {@linkplain BatchOutline#envelopesFor envelopes for one client}, and never in a batch.
+     *
+     * @param sessions the sessions of the blocks, sorted by their ids; at least one
+     * @param blocks how many blocks there are
+     * @param bytes the total length of the blocks' values, including their length fields
+     */
+    record OtherSessions(List<SessionId> sessions, int blocks, int bytes) implements LogEntry {}
 }

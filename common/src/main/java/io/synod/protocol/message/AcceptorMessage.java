@@ -10,6 +10,7 @@ public sealed interface AcceptorMessage extends Message
         Form,
         FormReply,
         Heartbeat,
+        OwnSessions,
         Prepare,
         ReadQuestion,
         RegisterLearner,

@@ -40,7 +40,7 @@ class CodecRoundTripTests {
         }
         assertThat(typed).isEqualTo(permitted);
         assertThat(codes).hasSize(permitted.size()).doesNotContain(MessageType.FRAGMENT_CODE);
-        assertThat(permitted).hasSize(34);
+        assertThat(permitted).hasSize(35);
     }
 
     @ParameterizedTest

@@ -35,6 +35,7 @@ import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
+import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.PrefixHash;
 import io.synod.protocol.message.Prepare;
@@ -53,6 +54,7 @@ import io.synod.protocol.message.Trimmed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Draws messages whose fields are in range, the ends of the ranges among them. */
 final class Samples {
@@ -81,6 +83,8 @@ final class Samples {
             case PREEMPTED -> new Preempted(ballot(), ballot(), instance());
             case ACCEPT_REFUSED -> new AcceptRefused(ballot(), first(), oneOf(AcceptRefused.Reason.values()));
             case TRIMMED -> new Trimmed(instance());
+            case OWN_SESSIONS -> new OwnSessions(
+                    Stream.generate(this::sessionId).limit(random.nextInt(OwnSessions.SESSIONS_MAX + 1)).toList());
             case CLOCK_READING -> new ClockReading(1 + instance() % ClockReading.MILLIS_MAX);
             case HEARTBEAT -> new Heartbeat(logId(), ballot(), instance());
             case ACCEPTOR_STATE -> acceptorState();

@@ -211,7 +211,8 @@ final class RoleFactory {
                 .withBatching(new ProposerSettings.Batching(
                         cluster.valueBytesMax(),
                         ProposerSettings.Batching.batchBytes(cluster.datagramBytesMax()),
-                        cluster.valuesPerInstanceMax()))
+                        cluster.valuesPerInstanceMax(),
+                        settings.batching().intervalNanosPerClient()))
                 .withQueue(
                         cluster.tight()
                                 ? new ProposerSettings.Queue(PROPOSER_QUEUE_TIGHT_MAX, 2 * cluster.valueBytesMax(), 4)

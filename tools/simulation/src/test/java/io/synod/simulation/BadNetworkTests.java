@@ -78,7 +78,7 @@ class BadNetworkTests {
         System.err.println("BadNetworkTests: values decided: " + clean + " / " + doubled + " / " + tenPercent + " / "
                 + thirtyPercent);
         assertThat(doubled).isGreaterThan(clean / 2);
-        assertThat(tenPercent).isLessThan(doubled).isGreaterThan(clean / 12);
-        assertThat(thirtyPercent).isLessThan(tenPercent).isGreaterThan(clean / 60);
+        assertThat(tenPercent).isLessThan(doubled).isGreaterThan(clean / 4);
+        assertThat(thirtyPercent).isLessThan(tenPercent).isGreaterThan(clean / 20);
     }
 }

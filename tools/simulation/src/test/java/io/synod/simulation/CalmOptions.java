@@ -77,6 +77,12 @@ final class CalmOptions {
                 1 << 20, 512, 1 << 20, 1, MemberOptions.NONE);
     }
 
+    /** A cluster with a given number of clients, and with one spare acceptor and learner. */
+    static Options ofClients(ClusterLayout layout, NetworkOptions network, int clients) {
+        return of(layout, false, network, ProtocolLimits.ETHERNET_DATAGRAM_BYTES, 1_024, 1_000, 1 << 20, 100, 1 << 20,
+                clients, new MemberOptions(1, 1, 0, 100));
+    }
+
     private static Options of(ClusterLayout layout, boolean memory, NetworkOptions network, int datagramBytesMax,
             int valueBytesMax, long trimEvery, long snapshotInstances, int inFlightMax, int storedInstancesMax,
             int clients, MemberOptions members) {

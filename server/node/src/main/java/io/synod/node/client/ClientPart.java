@@ -22,6 +22,7 @@ import io.synod.node.part.NodeDescription;
 import io.synod.node.part.NodeIdentity;
 import io.synod.node.part.RolePart;
 import io.synod.node.status.RoleProbe;
+import io.synod.protocol.NodeType;
 import io.synod.runtime.EventLoop;
 import io.synod.runtime.OutputSink;
 import io.synod.submission.ValueSubmissions;
@@ -65,7 +66,9 @@ public final class ClientPart implements RolePart {
             throw CLIENT_RESEND_MAX.refuse(resendMax.toMillis() + "ms",
                     "must be " + CLIENT_RESEND_MIN + " or more, " + resendMin.toMillis() + "ms here");
         }
-        LearnerSettings learner = LearnerSettings.ofClient(description.layout(), description.quorums())
+        LearnerSettings learner = (description.role() == NodeType.REPLICA
+                ? LearnerSettings.ofClientAt(description.id(), description.layout(), description.quorums())
+                : LearnerSettings.ofClient(description.layout(), description.quorums()))
                 .withTiming(timing.heartbeatInterval().toNanos(), timing.learnerLease().toNanos());
         return ClientSettings.of(description.layout(), description.quorums())
                 .withLearner(learner)

@@ -1,5 +1,6 @@
 package io.synod.node.proposer;
 
+import static io.synod.cluster.PaxosProperties.BATCH_INTERVAL_PER_CLIENT;
 import static io.synod.cluster.PaxosProperties.BYTES_IN_FLIGHT_MAX;
 import static io.synod.cluster.PaxosProperties.INSTANCES_IN_FLIGHT_MAX;
 import static io.synod.cluster.PaxosProperties.PARTIAL_INSTANCES_IN_FLIGHT_MAX;
@@ -22,6 +23,7 @@ import io.synod.proposer.ProposerSettings;
 import io.synod.proposer.ProposerView;
 import io.synod.protocol.membership.Memberships;
 import io.synod.runtime.OutputSink;
+import java.util.concurrent.TimeUnit;
 
 /** The proposer of a node, which has no store. Thread-safe. */
 public final class ProposerPart implements RolePart {
@@ -62,7 +64,8 @@ public final class ProposerPart implements RolePart {
                 description.timing().heartbeatInterval().toNanos(), description.timing().leaderTimeout().toNanos());
         ProposerSettings.Batching batching = new ProposerSettings.Batching(description.valueBytesMax(),
                 ProposerSettings.Batching.batchBytes(description.datagramBytesMax()),
-                properties.get(VALUES_PER_INSTANCE_MAX));
+                properties.get(VALUES_PER_INSTANCE_MAX),
+                TimeUnit.NANOSECONDS.convert(properties.get(BATCH_INTERVAL_PER_CLIENT)));
         int bytesInFlightMax = properties.get(BYTES_IN_FLIGHT_MAX).intValue();
         ProposerSettings.Window window = ProposerSettings.Window.DEFAULT
                 .withInstancesMax(Math.min(UNDECIDED_MAX, properties.get(INSTANCES_IN_FLIGHT_MAX)))

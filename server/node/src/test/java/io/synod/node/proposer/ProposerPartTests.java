@@ -50,11 +50,11 @@ class ProposerPartTests {
                 "proposer.instances-in-flight-max=20", "proposer.partial-instances-in-flight-max=3",
                 "proposer.bytes-in-flight-max=64KB", "proposer.queued-entries-max=99", "proposer.queued-bytes-max=3MB",
                 "timing.heartbeat-interval=20ms", "timing.leader-timeout=100ms", "limits.value-bytes-max=2MB",
-                "transport.datagram-bytes-max=1472");
+                "transport.datagram-bytes-max=1472", "proposer.batch-interval-per-client=50us");
 
         ProposerSettings settings = ProposerPart.settings(description);
 
-        assertThat(settings.batching()).isEqualTo(new ProposerSettings.Batching(2 << 20, 1_472 - 256, 1));
+        assertThat(settings.batching()).isEqualTo(new ProposerSettings.Batching(2 << 20, 1_472 - 256, 1, 50_000));
         assertThat(settings.window()).isEqualTo(ProposerSettings.Window.DEFAULT.withInstancesMax(20)
                 .withPartialInstancesMax(3).withBytes(64 << 10, 64 << 10));
         assertThat(settings.queue().entriesMax()).isEqualTo(99);

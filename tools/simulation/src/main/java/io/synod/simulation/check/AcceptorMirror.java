@@ -2,17 +2,25 @@ package io.synod.simulation.check;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
+import io.synod.protocol.SessionId;
 import io.synod.protocol.StorageId;
+import io.synod.protocol.entry.BatchOutline;
+import io.synod.protocol.entry.EntryReader;
 import io.synod.protocol.entry.Envelopes;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptedEntry;
 import io.synod.protocol.message.PromisePage;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one acceptor's store contains, kept from its durable writes. Checks each write against what was there (S1, S3), and
@@ -139,8 +147,23 @@ public final class AcceptorMirror {
     void checkEnvelopes(Accepted sent) {
         AcceptedEntry entry = accepted.get(sent.instance());
         checks.that(entry == null || !entry.ballot().equals(sent.ballot())
-                || Objects.equals(Envelopes.of(entry.value()), sent.value()), "S5",
+                || Objects.equals(envelopesLike(sent, entry.value()), sent.value()), "S5",
                 "acceptor %d sends envelopes of another batch than it accepted in instance %d", id, sent.instance());
+    }
+
+    /** Returns the envelopes of a batch that show the same sessions as the envelopes that were sent. */
+    private static @Nullable Bytes envelopesLike(Accepted sent, Bytes batch) {
+        EntryReader reader = new EntryReader(Objects.requireNonNull(sent.value()), Levels.LINKS, true);
+        List<SessionId> shown = new ArrayList<>();
+        boolean summarized = false;
+        for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
+            switch (entry) {
+                case LogEntry.Values block -> shown.add(block.session());
+                case LogEntry.KeyedValue keyed -> shown.add(keyed.value().session());
+                default -> summarized |= entry instanceof LogEntry.OtherSessions;
+            }
+        }
+        return summarized ? new BatchOutline(batch).envelopesFor(shown) : Envelopes.of(batch);
     }
 
     /** Checks an accept, or an entry of a promise, that leaves. */

@@ -1,0 +1,21 @@
+package io.synod.protocol.message;
+
+import io.synod.protocol.SessionId;
+import java.util.List;
+
+/**
+ * Client to acceptors, after a {@link RegisterLearner}, from protocol level 3 on: the client has these sessions. The
+ * acceptor may then bundle the votes of instances that name none of the sessions, and may summarize the envelopes of
+ * other sessions. The message is a hint. If it is lost or outdated, outcomes are delayed but still correct.
+ *
+ * @param sessions at most {@link #SESSIONS_MAX} sessions; an empty list withdraws the hint
+ */
+public record OwnSessions(List<SessionId> sessions) implements AcceptorMessage {
+
+    /** The most sessions that a client names. This many sessions fit into the smallest datagram. */
+    public static final int SESSIONS_MAX = 32;
+
+    public OwnSessions {
+        sessions = List.copyOf(sessions);
+    }
+}

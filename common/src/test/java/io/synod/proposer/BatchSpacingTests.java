@@ -1,0 +1,79 @@
+package io.synod.proposer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.protocol.NodeId;
+import io.synod.protocol.SessionId;
+import io.synod.protocol.message.Submit;
+import org.junit.jupiter.api.Test;
+
+class BatchSpacingTests {
+
+    private static final long NANOS_PER_CLIENT = ProposerSettings.Batching.DEFAULT.intervalNanosPerClient();
+
+    private final ProposerRig rig = ProposerRig.leader(ProposerRig.three());
+    private long number;
+
+    /** Lets each of some clients submit a value, and returns how many batches the leader proposes at once. */
+    private int submit(int clients, int valueBytes) {
+        rig.everybodyAccepts();
+        rig.sent.clear();
+        number++;
+        for (int client = 1; client <= clients; client++) {
+            rig.say(NodeId.client(client), new Submit(ProposerRig.LOG, number,
+                    ProposerRig.block(new SessionId(client, 0), number, 1, valueBytes)));
+        }
+        rig.round();
+        return rig.accepts(0).size();
+    }
+
+    @Test
+    void withFewClientsNoBatchWaits() {
+        submit(BatchSpacing.CLIENTS_FREE, 8);
+
+        assertThat(submit(1, 8)).isEqualTo(1);
+    }
+
+    @Test
+    void withManyClientsASmallBatchWaitsForItsInterval() {
+        submit(BatchSpacing.CLIENTS_FREE + 10, 8);
+        long dueNanos = rig.now + 10 * NANOS_PER_CLIENT;
+
+        assertThat(submit(1, 8)).isZero();
+        assertThat(rig.proposer.nextDeadlineNanos()).isEqualTo(dueNanos);
+        rig.pass(10 * NANOS_PER_CLIENT);
+        assertThat(rig.accepts(0)).hasSize(1);
+    }
+
+    @Test
+    void aBatchThatIsFullOrServesAllClientsDoesNotWait() {
+        submit(100, 8);
+
+        assertThat(submit(100, 8)).isEqualTo(1);
+        assertThat(submit(1, 100_000)).isEqualTo(1);
+    }
+
+    @Test
+    void aHundredClientsThatSubmitOnceASecondHardlyDelayABusyClient() {
+        BatchSpacing spacing = new BatchSpacing(NANOS_PER_CLIENT);
+        for (int tick = 0; tick < 300; tick++) {
+            spacing.onSubmit(tick % 100, tick * 10_000_000L);
+            spacing.onSubmit(-1, tick * 10_000_000L);
+
+            assertThat(spacing.intervalNanos(1)).isLessThanOrEqualTo(1_000_000);
+        }
+    }
+
+    @Test
+    void theIntervalIsBoundedAndEndsWhenTheClientsHaveGone() {
+        BatchSpacing spacing = new BatchSpacing(Long.MAX_VALUE);
+        for (int client = 1; client <= 10_000; client++) {
+            spacing.onSubmit(client, 0);
+        }
+
+        spacing.onSubmit(1, BatchSpacing.PERIOD_NANOS);
+        assertThat(spacing.intervalNanos(1)).isEqualTo(BatchSpacing.INTERVAL_NANOS_MAX);
+        spacing.onSubmit(1, 2 * BatchSpacing.PERIOD_NANOS);
+        assertThat(spacing.intervalNanos(1)).isZero();
+    }
+}
