@@ -256,8 +256,12 @@ class LinkTests {
         offer(10);
         there.send(nowNanos);
         nowNanos += 1_500 * MILLIS;
+        // The receiver answers before a probe can bring it a newer timestamp.
+        there.arrive(nowNanos);
+        nowNanos += LinkReceiver.ACKNOWLEDGE_NANOS_MAX;
+        back.send(nowNanos);
         run(100);
-        assertThat(sender.link.timeoutNanos()).isLessThan(100 * MILLIS);
+        assertThat(sender.link.timeoutNanos()).isBetween(20 * MILLIS, 100 * MILLIS);
 
         there.delayNanos = () -> 300 * MILLIS;
         for (int i = 0; i < 4; i++) {
