@@ -15,8 +15,8 @@ final class CongestionControl {
     private static final int WINDOW_BYTES_MIN = 16 << 10;
 
     /**
-     * The shortest extra delay on the way to the peer that counts as a queue in the network. Shorter delays are the
-     * jitter of busy hosts.
+     * An extra delay on the way to the peer counts as queueing in the network only above this threshold. Shorter delays
+     * are treated as jitter that busy hosts cause.
      */
     private static final long QUEUE_NANOS = 8_000_000;
 
@@ -57,16 +57,16 @@ final class CongestionControl {
     private static final long PACED_NANOS_MIN = 1_000_000;
 
     /**
-     * The event loop may wake up this much too late. So a burst may contain all the bytes that pacing allows during
-     * this time.
+     * The event loop may wake up late by as much as this time. To make up for the delay, a burst may contain all the
+     * bytes that pacing allows during this time.
      */
     private static final long BURST_NANOS = 2_000_000;
 
     private static final int BURST_FRAGMENTS_MIN = 10;
 
     /**
-     * The longest time that a batch should take to send, because each hop passes a batch on only when the whole batch
-     * has arrived.
+     * The longest time that sending one batch should take. Each node passes a batch on only when the whole batch has
+     * arrived, so this time adds to the latency at each hop.
      */
     private static final long BATCH_NANOS = 3_000_000;
 
@@ -87,7 +87,7 @@ final class CongestionControl {
     private long queueUntilNanos = Long.MIN_VALUE;
     private long reducedNanos = Long.MIN_VALUE;
 
-    /** How many bytes pacing allows to be sent now. Sending a larger fragment makes this credit negative. */
+    /** How many bytes pacing allows to be sent now. This credit becomes negative if a sent fragment exceeds it. */
     private double credit;
 
     private long creditedNanos = Long.MIN_VALUE;
@@ -162,7 +162,10 @@ final class CongestionControl {
         credit -= bytes;
     }
 
-    /** Notes that a larger window would help. The window may then grow, provided that at least half of it is used. */
+    /**
+     * Notes that the sender would benefit from a larger window. The window may then grow, provided that at least half
+     * of it is in use.
+     */
     void onLimited(long bytesInFlight, long nowNanos) {
         if (2 * bytesInFlight >= window) {
             usedUntilNanos = nowNanos + 2 * roundTrip.recentNanos() + QUEUE_NANOS;
@@ -181,8 +184,8 @@ final class CongestionControl {
         }
         long queueNanos = roundTrip.queueNanos();
         slowStart &= queueNanos <= Math.max(QUEUE_NANOS, roundTrip.minNanos() / 8);
-        // A busy host delays datagrams too, so a short queue counts only if a recent loss has shown that the path is
-        // full.
+        // A busy host delays datagrams too, so a short queueing delay counts as congestion only if a recent loss has
+        // shown that the path is full.
         if (queueNanos > (nowNanos - FULL_NANOS <= reducedNanos ? QUEUE_NANOS : LONG_QUEUE_NANOS)) {
             queueUntilNanos = nowNanos + 3 * roundTrip.smoothedNanos();
         }
@@ -190,7 +193,8 @@ final class CongestionControl {
             boolean careful = nowNanos <= queueUntilNanos || lossShare > LOSS_SHARE_MAX;
             window += bytes * (slowStart ? SLOW_START_GROWTH : careful ? chunkBytes / window : GROWTH);
         }
-        // Without pacing, the whole window arrives as one burst, perhaps while the receiver waits for its disk.
+        // Limit the window to the bytes that the receiver's buffer and the path can hold. Without pacing, only the
+        // buffer counts: the whole window arrives as one burst, perhaps while the receiver waits for its disk.
         long held = bufferBytes * 3L / 4 + (paces() ? roundTrip.minNanos() * PATH_BYTES_PER_NANO : 0);
         window = Math.max(bytesMin,
                 Math.min(window, (double) Math.min(held, (long) LinkFragment.SPAN_MAX * chunkBytes)));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The connection between a node and one peer, in both directions, from protocol level 3 on. A link carries the messages
- * that have values, and measures the round trip. It hands each message to the peer at most once, and in the order in
+ * that contain values, and measures the round trip. It hands each message to the peer at most once, and in the order in
  * which the messages were queued. The section "Links" of {@code docs/protocol.md} specifies links. Times are in
  * nanoseconds of the node's clock. Not thread-safe.
  */
@@ -27,8 +27,8 @@ public final class Link implements LinkState {
     }
 
     /**
-     * A peer that has sent no fragment for this long is assumed to have stopped sending, because a sender retransmits
-     * sooner than that.
+     * A peer that has sent no fragment for this long is assumed to have stopped sending, because a peer with
+     * unacknowledged fragments would have retransmitted by then.
      */
     private static final long RECEIVING_NANOS = 250_000_000;
 
@@ -127,8 +127,8 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Takes one fragment of a datagram from the peer. {@link #poll} then returns any messages that the fragment
-     * completes.
+     * Processes one of the message fragments in a datagram from the peer. {@link #poll} then returns any messages that
+     * the fragment completes.
      *
      * @return null if the fragment was accepted, now or earlier; otherwise the reason for rejecting it
      */

@@ -17,8 +17,8 @@ public final class LinkPool {
         void fragmentSent(int bytes, boolean repeat);
 
         /**
-         * Messages were dropped before the peer had acknowledged them. Either too many bytes were queued, or the peer
-         * was silent, or the peer had restarted.
+         * Messages were dropped before the peer had acknowledged them. For example, too many bytes were queued, the
+         * peer was silent, or the peer had restarted.
          */
         void messagesGivenUp(int messages);
 
@@ -38,7 +38,10 @@ public final class LinkPool {
      */
     private static final long UNTOUCHED_NANOS_MAX = 10_000_000_000L;
 
-    /** When another sender needs room, incomplete messages are dropped after this shorter time without a fragment. */
+    /**
+     * If another sender needs the memory, a sender's incomplete messages are dropped sooner: after this long without a
+     * fragment.
+     */
     private static final long CROWDED_NANOS_MAX = 1_000_000_000L;
 
     final int chunkBytes;
@@ -92,8 +95,8 @@ public final class LinkPool {
 
     /**
      * Reserves memory for a message that is being received. Messages from clients may use half of the memory. For a
-     * message that must wait behind an earlier message, the memory limit is only a quarter as high. This leaves room
-     * for the earlier messages, so that they always fit.
+     * message that must wait behind an earlier message, the memory limit is only a quarter as high. So waiting messages
+     * cannot use up the memory that the earlier messages need.
      *
      * @param isNext whether the message is next in its link's order, so that it waits for no earlier message
      * @return whether there was room
@@ -140,7 +143,7 @@ public final class LinkPool {
         silent.forEach(LinkReceiver::dropHeld);
     }
 
-    /** How many bytes are set aside for incomplete messages, and for complete messages that wait behind one. */
+    /** How many bytes are reserved for incomplete messages, and for the complete messages that wait behind them. */
     public long heldBytes() {
         return heldBytes;
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LinkReceiver {
 
-    /** How long an acknowledgement may wait to be added to a datagram that goes to the peer anyway. */
+    /** How long an acknowledgement may be delayed, so that it can be piggybacked on another datagram to the peer. */
     static final long ACKNOWLEDGE_NANOS_MAX = 20_000_000;
 
     /** The bytes of bookkeeping for each stored message. They count towards the memory limit. */
@@ -73,7 +73,7 @@ final class LinkReceiver {
     }
 
     /**
-     * Takes one of the fragments of a datagram.
+     * Processes one of the message fragments in a datagram.
      *
      * @return null if the fragment was accepted, now or earlier; otherwise the reason for rejecting it. The sender
      *     repeats a rejected fragment

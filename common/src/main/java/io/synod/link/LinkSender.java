@@ -273,7 +273,8 @@ final class LinkSender {
         boolean urgent = repeat || isUrgent(nowNanos);
         bytesSinceUrgent = urgent ? 0 : bytesSinceUrgent;
         if (urgent && !repeat && !control.paces()) {
-            // With a larger window, more acknowledgements could wait for a datagram that the peer sends anyway.
+            // Let the window grow. With a larger window, fewer fragments ask for an immediate acknowledgement, so the
+            // peer can piggyback more acknowledgements on its other datagrams.
             control.onLimited(bytesInFlight, nowNanos);
         }
         control.onSent(fragment.bytes);
@@ -287,7 +288,8 @@ final class LinkSender {
      * so a fragment asks only if a quick answer is needed to open the window or to detect a loss.
      */
     private boolean isUrgent(long nowNanos) {
-        // On a short path the answer comes so soon that the sender need not ask while half of the window is free.
+        // If the round trip is too short for pacing, a requested acknowledgement arrives very soon. The sender can then
+        // put off the request until half of the window is in use.
         boolean needsRoom = bytesSinceUrgent >= control.windowBytes() / 4
                 && (control.paces() || bytesInFlight >= control.windowBytes() / 2);
         return needsRoom || bytesInFlight >= control.windowBytes()

@@ -5,9 +5,9 @@ import io.synod.protocol.codec.LinkFrames;
 import io.synod.role.RoundTripEstimator;
 
 /**
- * Measures the round trip to a peer from echoed timestamps, so a sample never depends on which transmission was
- * answered. Each datagram carries a timestamp from its sender's clock. The peer echoes the newest timestamp once. The
- * echo is that timestamp plus the time that has passed since the timestamp reached the peer.
+ * Measures the round trip to a peer from echoed timestamps, so a retransmission cannot make a sample ambiguous. Each
+ * datagram carries a timestamp from its sender's clock. The peer echoes the newest timestamp once. The echo is that
+ * timestamp plus the time that has passed since the timestamp reached the peer.
  *
  * <p>The peer's own timestamp minus the echo is the one-way delay to the peer, plus the unknown offset between the two
  * clocks. When this value rises, datagrams are queueing on the way to the peer (as in RFC 6817). The value measures
@@ -30,11 +30,15 @@ final class RoundTrip {
     private static final long SAMPLE_NANOS_MAX = 2_000_000_000L;
 
     /**
-     * A sample counts as at most this much longer than the present timeout. A quiet link gets only one sample a second,
-     * so a single pause of the peer would otherwise delay repairs by seconds, and would do so for a long time.
+     * Before a sample is smoothed, it is capped at the present timeout plus this time. A quiet link gets only one
+     * sample a second, so an outlier fades slowly. Without the cap, a single pause of the peer would delay
+     * retransmissions by seconds, long after the pause had ended.
      */
     private static final long RISE_NANOS_MAX = 50_000_000;
-    /** The shortest round trip is forgotten after one or two periods of this length, because paths change. */
+    /**
+     * The minimum of the measured round trips is forgotten after one or two periods of this length, because paths
+     * change.
+     */
     private static final long PERIOD_NANOS = 30_000_000_000L;
 
     /** The resolution of the event loop's timers. */
@@ -54,7 +58,7 @@ final class RoundTrip {
     private int baseMicros;
 
     private long queueNanos;
-    /** Whether {@link #heldStampMicros} is from the peer's present clock. */
+    /** Whether {@link #heldStampMicros} holds a timestamp that the peer has sent since its last restart. */
     private boolean knowsClock;
     private boolean holdsStamp;
     private int heldStampMicros;
@@ -63,8 +67,8 @@ final class RoundTrip {
     /** Processes the timestamp and the echo in a datagram from the peer. */
     void onTimes(int stampMicros, int echoMicros, long nowNanos) {
         if (knowsClock && stampMicros - heldStampMicros < 0 && nowNanos - heldSinceNanos <= SAMPLE_NANOS_MAX) {
-            // A later datagram has overtaken this one, so the path is quicker than this datagram was. Using its times
-            // would lengthen the timeouts of both nodes for many round trips.
+            // A later datagram has overtaken this datagram, so this datagram's delay is not typical of the path. Using
+            // its timestamps would lengthen the timeouts of both nodes for many round trips.
             return;
         }
         knowsClock = true;

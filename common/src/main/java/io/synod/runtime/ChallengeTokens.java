@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Issues and checks the tokens of challenges. This node acts on the datagrams of an unknown incarnation only after that
  * incarnation has sent a token back. The incarnation is then <em>admitted</em>. Issued tokens are not stored. A token
- * is a keyed hash (HMAC-SHA256, truncated to 64 bits). The hash covers the id and the incarnation of the challenged
- * node, the time, and the incarnation that is now admitted under that id. For a client, the hash also covers the
- * address. The key is a secret of this process.
+ * is a keyed hash (HMAC-SHA256, truncated to 64 bits). The hash covers the challenged node's id and incarnation, and
+ * the time. It also covers the incarnation that is currently admitted under that id. If the challenged node has no
+ * configured address (a client, for example), the hash covers the node's source address too. The key is a secret of
+ * this process.
  */
 final class ChallengeTokens {
 
@@ -45,7 +46,8 @@ final class ChallengeTokens {
      * @param admitted the incarnation that is now admitted under the same id, or 0. The token becomes invalid once
      *     another incarnation is admitted. So a late response from an earlier incarnation cannot displace the new
      *     incarnation
-     * @param address a client's address; null for a configured node, which is known by its id at any address
+     * @param address the source address of a client, or of another node without a configured address; null for a
+     *     configured node, which is known by its id at any address
      */
     long tokenFor(
             NodeType type, int id, long incarnation, long admitted, @Nullable SocketAddress address, long nowNanos) {

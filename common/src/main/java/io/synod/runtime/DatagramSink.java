@@ -14,15 +14,15 @@ public interface DatagramSink {
      * exception fails the node.
      *
      * @param to the destination
-     * @param learned the address from which a client, or a node that is not a member, has sent its datagrams; null for
-     *     a configured node, whose address the sink knows
+     * @param learned the destination's address, as learned from its datagrams, if the destination is a client or is not
+     *     a member; null for a configured node, whose address the sink knows
      * @param datagram the bytes from position to limit, valid only during this call
      */
     void send(NodeId to, @Nullable SocketAddress learned, ByteBuffer datagram);
 
     /**
-     * Lets the datagrams that were given so far leave now, if the sink would otherwise collect them until the round
-     * ends. Called on the loop's thread.
+     * Sends at once all datagrams that were passed to {@link #send} so far. Without this call, a sink may buffer them
+     * until the round ends. Called on the loop's thread.
      */
     default void push() {}
 

@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The messages that wait behind a slow commit are limited in number and in bytes. A backlog begins when the messages
  * exceed half of either limit, and ends when they are down to a quarter of both limits. Roles are told of the backlog,
- * and refuse work that would add to it. Roles still resend messages and report their state, so a limit can be exceeded.
- * The oldest messages are then dropped. A receiver repairs that loss by asking again, as after a loss in the network.
- * The oldest messages are the best to drop: their receivers have most likely asked again already, so the queue holds a
- * newer answer. Not thread-safe.
+ * and refuse work that would add to it. But even during a backlog, roles resend messages and report their state, so a
+ * limit can still be exceeded. The oldest messages are then dropped. A receiver repairs that loss by asking again, as
+ * after a loss in the network. The oldest messages are the best to drop: their receivers have most likely asked again
+ * already, so the queue holds a newer answer. Not thread-safe.
  */
 final class EffectRunner {
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Recognizes acceptors that still belong to an ended log. A recovery or a restore ends a log, and starts a new log as
  * its successor. An acceptor of an ended log appears, for example, when a destroyed acceptor is brought back from a
  * copy. That acceptor keeps voting in its old log unless it is told that the log has ended. Most of its messages do not
- * say which log they belong to.
+ * say which log they belong to, so this class marks the acceptor as soon as one of its messages names an ended log.
  */
 final class EndedLogs {
 

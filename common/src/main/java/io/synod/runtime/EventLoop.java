@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Drives a {@link Node}, on one thread at a time. In each round the loop drains the socket, takes the store's report of
  * a commit, runs the tasks in the mailbox, ends the node's round, and sends. Then it waits for the next datagram or
- * deadline. The loop never spins. It sleeps only to let the fragments of a long message accumulate in the socket.
+ * deadline. The loop never spins. Apart from that wait, it sleeps only to let the fragments of a long message
+ * accumulate in the socket.
  *
  * <pre>
  *   NEW ──run()──▶ RUNNING ──stop()──▶ STOPPED
@@ -487,7 +488,7 @@ public final class EventLoop implements Runnable, CommitReports {
         }
     }
 
-    /** Asks the loop to stop in good order: roles send their last messages, then the socket is closed. */
+    /** Asks the loop to stop gracefully: roles send their last messages, then the socket is closed. */
     public void stop() {
         stopRequested = true;
         if (state.compareAndSet(State.NEW, State.STOPPED)) {

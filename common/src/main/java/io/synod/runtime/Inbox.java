@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 final class Inbox {
 
     /**
-     * An incomplete message is dropped after this long without a fragment, because by then no sender is still repeating
-     * it.
+     * An incomplete message is dropped after this long without a fragment, because by then its sender has stopped
+     * retransmitting it.
      */
     private static final long FRAGMENTS_UNTOUCHED_NANOS_MAX = 10_000_000_000L;
 
@@ -181,10 +181,10 @@ final class Inbox {
     }
 
     /**
-     * Adopts the memberships of an update if they are newer and credible. An acceptor that does not know a log yet
-     * believes only other acceptors, because nodes without an acceptor may remember a log that is gone. A client keeps
-     * running while its cluster recovers into a new log. So a client also adopts the memberships of a new log that
-     * continues the client's log.
+     * Adopts the memberships of an update if they are newer and credible. An acceptor that knows no log yet trusts only
+     * the updates of other acceptors, because other kinds of node may remember a log that no longer exists. A client
+     * also adopts the memberships of a new log that continues the client's present log, because a client keeps running
+     * while a recovery starts that new log.
      */
     private void adopt(Peer from, MembershipUpdate update, long nowNanos) {
         Memberships known = node.memberships();

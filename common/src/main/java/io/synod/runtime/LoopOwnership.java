@@ -7,9 +7,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks which thread drives a node. Only one thread drives the node at a time, and that thread may leave the node to
- * run a commit or a side task. If the thread does not return soon, another thread takes over. Without the takeover, the
- * node would be silent while its disk is slow, and its peers would consider the node dead.
+ * Tracks which thread drives a node. To drive a node is to run its event loop. Only one thread does so at a time, and
+ * that thread may leave the node unattended to run a commit or a {@link SideTask}. If the thread does not return soon,
+ * another thread takes over. Without the takeover, the node would be silent while its disk is slow, and its peers would
+ * consider the node dead.
  */
 final class LoopOwnership {
 
@@ -47,8 +48,9 @@ final class LoopOwnership {
     }
 
     /**
-     * Returns whether the calling thread drives the node. A thread that left the node for a commit or a side task gets
-     * the node back through this call. That fails if the loop's other thread has taken over meanwhile.
+     * Returns whether the calling thread drives the node. If the calling thread had left the node for a commit or a
+     * side task, this call also tries to reclaim the node. The attempt fails if the loop's other thread has taken over
+     * meanwhile.
      */
     boolean isHere() {
         Thread self = Thread.currentThread();

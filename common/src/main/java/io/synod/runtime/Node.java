@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
 public final class Node {
 
     /**
-     * The most passes in one round. A further pass is needed whenever the node's roles have sent each other messages.
+     * The maximum number of passes in one round. A further pass is needed whenever the node's roles have sent each
+     * other messages.
      */
     private static final int PASSES_MAX = 16;
 
@@ -227,13 +228,14 @@ public final class Node {
         }
         if (newest.number() == 1 && newest.layout().acceptorIds().equals(settings.layout().acceptorIds())
                 && !newest.quorums().equals(settings.quorums())) {
-            // The log may have been formed with other quorum sizes than this node is configured with. Nodes that count
-            // votes by different quorum sizes would break rules S4 and S6.
+            // The log may have been formed with quorum sizes that differ from this node's configuration. Nodes that
+            // count votes by different quorum sizes would break rules S4 and S6.
             throw IncompatibleNodeException.ofQuorums(newest.quorums(), settings.quorums());
         }
         Continuation configured = settings.continuation();
-        // The configuration and the log must agree on the log's predecessor. If the log has no predecessor, only the
-        // first membership that this node learns is checked. Later memberships add no information.
+        // The configuration and the log must agree on the log's predecessor. If the log has no predecessor, the check
+        // is made only for the first membership that this node learns, because later memberships of that log would give
+        // the same result.
         boolean wasJudged = memberships.number() > 0 && memberships.logId().equals(newMemberships.logId())
                 && !newMemberships.continues().isKnown();
         if (configured != null && settings.type() != NodeType.CLIENT && newest.number() > 0 && !wasJudged
@@ -339,7 +341,8 @@ public final class Node {
     public void commitFailed(long number, Throwable cause, long nowNanos) {
         report(() -> {
             runner.commitFailed(number, cause);
-            // No vote may be sent after a failed sync (rule S2), not even a vote that waits in a link or a bundle.
+            // No vote may be sent after a failed sync (rule S2), not even a vote that is already queued in a link or
+            // held back in a VoteBundle.
             links.giveUp();
             outbox.dropVotes();
         }, nowNanos);

@@ -79,7 +79,10 @@ public final class NodeCounters {
         return get(LINK_BYTES_REPEATED);
     }
 
-    /** Messages that links have dropped, because too many bytes were queued or the peer was silent or had restarted. */
+    /**
+     * Messages that links have dropped, for example because too many bytes were queued, or because the peer was silent
+     * or had restarted.
+     */
     public long linkGivenUp() {
         return get(LINK_GIVEN_UP);
     }
@@ -99,7 +102,7 @@ public final class NodeCounters {
         return get(COMMITS);
     }
 
-    /** Valid datagrams that were sealed with a different key from the key that this node seals with. */
+    /** Valid received datagrams that were sealed with a key other than this node's sending key. */
     public long underOtherKey() {
         return get(OTHER_KEY);
     }

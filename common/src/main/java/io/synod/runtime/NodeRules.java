@@ -29,9 +29,9 @@ class NodeRules {
     }
 
     /**
-     * Returns whether a node may take part in a log. The node's configuration and the log must agree on the instances
-     * that were taken over from a former log. If a learner took over more instances than the log did, the learner would
-     * keep wrong values in the extra instances (rule M16).
+     * Returns whether a node may take part in a log. The node's configuration and the log must agree on how many
+     * instances the log inherited from its predecessor. If a learner kept more of the predecessor's instances than the
+     * log inherited, the learner would hold wrong values in the extra instances (rule M16).
      */
     boolean fits(Memberships log, Continuation configured) {
         return log.continuesAs(configured);

@@ -137,7 +137,7 @@ public record NodeSettings(
                 newLevels, quorums, continuation);
     }
 
-    /** Returns settings with other quorums than the default majorities. */
+    /** Returns settings with the given quorum sizes instead of the default majorities. */
     public NodeSettings withQuorums(Quorums newQuorums) {
         return new NodeSettings(type, id, incarnation, clusterId, layout, datagramBytesMax, directBuffers, bounds, keys,
                 levels, newQuorums, continuation);

@@ -40,8 +40,8 @@ final class Outbox {
      */
     private static final int RESPONSES = 16;
     /**
-     * If a link sends at least this many datagrams, they leave before the next link is served. The peer can then work on
-     * them while this node seals the datagrams for other peers.
+     * If one link produces at least this many datagrams at a time, the datagrams are sent before the next link gets its
+     * turn. The link's peer can then process them while this node seals the datagrams for other peers.
      */
     private static final int PUSHED_DATAGRAMS_MIN = 4;
 
@@ -56,7 +56,7 @@ final class Outbox {
     private final ArrayDeque<DatagramWriter> pool = new ArrayDeque<>();
     private final ArrayDeque<Peer> open = new ArrayDeque<>();
 
-    /** The peers whose bundles may hold votes. */
+    /** The peers for which votes may currently be held back in a {@link VoteBundle}. */
     private final Set<Peer> bundling = new LinkedHashSet<>();
     private Memberships memberships;
 
@@ -98,7 +98,8 @@ final class Outbox {
     }
 
     /**
-     * Sends the memberships to a peer, at most every 5 ms. The message also asks the peer for any newer memberships.
+     * Sends the memberships to a peer, at most every 5 ms. The message also asks the peer for any newer memberships. On
+     * a client, this method does nothing.
      */
     void tellMemberships(Peer peer) {
         if (settings.type() != NodeType.CLIENT && peer.membershipsTold.take(nowNanos)) {
@@ -180,9 +181,9 @@ final class Outbox {
     }
 
     /**
-     * Responds to a peer's challenge. The response is also repeated in the next rounds that send to that peer, because
-     * a single response could be lost. The peer would then drop all datagrams of this node until it had challenged this
-     * node again.
+     * Responds to a peer's challenge. The response is also repeated in the next rounds in which this node sends
+     * anything to that peer, because a single response could be lost. The peer would then drop all datagrams of this
+     * node until it had challenged this node again.
      */
     void respond(Peer peer, Challenge challenge) {
         ChallengeResponse response = new ChallengeResponse(challenge.token());
@@ -278,7 +279,8 @@ final class Outbox {
                 deadlineNanos = Math.min(deadlineNanos, peer.votes.deadlineNanos());
             } else {
                 if (!released) {
-                    // Clients may be waiting for the earlier datagrams, and sealing a bundle with batches takes time.
+                    // Send the finished datagrams first. Clients may be waiting for them, and sealing a bundle takes
+                    // time if its votes carry batches.
                     network.push();
                     released = true;
                 }

@@ -86,7 +86,7 @@ final class Peer {
 
     /**
      * The response to the peer's newest challenge. {@link Outbox} repeats it in the next {@code responsesLeft} rounds
-     * that send to the peer.
+     * in which this node sends anything to the peer.
      */
     @Nullable
     ChallengeResponse response;

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An incarnation is admitted once it has answered a <em>challenge</em> by sending back the token that the challenge
  * contains. Only a running process can do that. So a late datagram of an earlier incarnation is not acted on, and does
- * not displace the current incarnation. This node also refuses the replay of a datagram that was first sent before this
- * node started. That datagram's sequence number is lower than the sequence number of the answer to the challenge. An
- * incarnation that was replaced is never admitted again.
+ * not displace the current incarnation. An admitted incarnation's datagrams count as replays if their sequence numbers
+ * are lower than the sequence number of its answer. So this node also refuses the replay of a datagram that was first
+ * sent before this node started. An incarnation that was replaced is never admitted again.
  *
  * <p>A <em>stranger</em> is a node that is neither configured nor a member, and has missed a change of members. Like a
  * client, a stranger is challenged and admitted at its source address. This node then sends the memberships to the
@@ -36,12 +36,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerGuard {
 
-    /** The least time before this node repeats an unanswered challenge to an incarnation of a configured node. */
+    /** The minimum time before this node repeats an unanswered challenge to an incarnation of a configured node. */
     private static final long CHALLENGE_INTERVAL_NANOS = 5_000_000;
 
     /**
-     * The least time before this node repeats an unanswered challenge to a client. The interval is longer because there
-     * may be many clients.
+     * The minimum time before this node repeats an unanswered challenge to a client. The interval is longer because
+     * there may be many clients.
      */
     private static final long CLIENT_CHALLENGE_INTERVAL_NANOS = 50_000_000;
 
@@ -302,8 +302,8 @@ final class PeerGuard {
     /**
      * Returns whether this node may now challenge the current datagram's sender, a node that is not admitted yet. If
      * the result is true, the challenge is counted as sent. If the sender has no configured address, the challenge goes
-     * to the datagram's source address, which may be forged. Such a challenge is therefore sent only if it does not
-     * exceed the received datagram in size.
+     * to the datagram's source address, which may be forged. To prevent amplification attacks, such a challenge is sent
+     * only if the received datagram is at least as long as the challenge.
      */
     boolean mayChallenge(DatagramReader header, long nowNanos) {
         Peer named = peer;

@@ -10,9 +10,9 @@ import io.synod.protocol.seal.SenderKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals (encrypts and authenticates) the datagrams that a node sends, and opens the datagrams that it receives. The
- * ciphers of a peer's current incarnation are cached in the {@link Peer}. {@link UnknownSenders} briefly caches the
- * ciphers of incarnations that have not answered a challenge yet. Not thread-safe.
+ * Seals (encrypts and authenticates) the datagrams that a node sends, and opens (verifies and decrypts) the datagrams
+ * that it receives. The ciphers of a peer's current incarnation are cached in the {@link Peer}. {@link UnknownSenders}
+ * briefly caches the ciphers of incarnations that have not answered a challenge yet. Not thread-safe.
  */
 final class Seals {
 
@@ -95,8 +95,8 @@ final class Seals {
     }
 
     /**
-     * Opens a datagram of the peer's current incarnation. A cipher joins the peer's working ciphers only after it has
-     * opened a datagram, so forged datagrams in the peer's name cannot displace the working ciphers.
+     * Opens a datagram of the peer's current incarnation. A cipher is cached in {@link Peer#openers} only after it has
+     * successfully opened a datagram. So forged datagrams in the peer's name cannot evict the valid ciphers.
      */
     private @Nullable RejectReason openKnown(DatagramReader datagram, SealKey key, Peer sender, long nowNanos) {
         @Nullable DatagramCipher[] openers = sender.openers;

@@ -11,7 +11,7 @@ final class TokenBucket {
     /**
      * Creates a full bucket.
      *
-     * @param max the most tokens that the bucket holds, which is the largest burst
+     * @param max the capacity of the bucket in tokens, which is the largest burst
      * @param nanosEach the time after which one token is added
      */
     TokenBucket(int max, long nanosEach) {

@@ -8,40 +8,47 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back the votes that a peer is not waiting for, so that the votes of several instances leave together as a
+ * Holds back the votes that a peer is not waiting for, so that the votes of several instances are sent together as a
  * <em>bundle</em>. Votes are held back only while instances follow each other closely. Bundling saves work, because
  * each datagram wakes the receiving process. Reads no clock. Not thread-safe.
  */
 final class VoteBundle {
 
     /**
-     * A bundle is sent as soon as it gets the vote for an instance that is a multiple of this
-     * number. So all acceptors send at the same instances. By default, a leader keeps the same number of small batches
-     * undecided at a time.
+     * A bundle is sent as soon as it gets a vote whose instance number is a multiple of this constant. So all acceptors
+     * end their bundles at the same instances. The constant equals the default number of small batches that a leader
+     * has in flight at a time.
      */
     private static final int INSTANCES = 4;
     /**
-     * The longest time for which a vote is held back. The time is just below a whole number of milliseconds,
-     * because a loop rounds its waits up.
+     * The longest time for which a vote is held back. The time is just below a whole number of milliseconds, because
+     * the event loop rounds its waits up to whole milliseconds.
      */
     static final long HELD_NANOS_MAX = 3_999_000;
-    /** A bundle waits at least this long for its next vote. If the wait runs out, there is a <em>lull</em>. */
+    /**
+     * A bundle waits at least this long for its next vote. If no vote comes during the wait, the bundle is sent. Such a
+     * gap between votes is called a <em>lull</em>.
+     */
     static final long LULL_NANOS_MIN = 999_000;
     /** The wait for the next vote, as a multiple of the smoothed interval between votes. */
     private static final int LULL_INTERVALS = 3;
     /** Each interval between two votes has the weight {@code 1 / SMOOTHING} in the smoothed interval. */
     private static final int SMOOTHING = 8;
     /**
-     * An application may wait for a vote after all, for example by reading each value from a learner before it submits
-     * the next value. Holding the vote back then causes a lull. So bundling pauses after a lull, for a number of votes
-     * that doubles each time.
+     * The initial length of a pause in bundling, in votes. An application may depend on a vote that is held back. For
+     * example, it may read each value from a learner before it submits the next value. The bundle then waits in vain
+     * for its next vote, which is a lull. So bundling pauses after each lull. If another lull follows soon after a
+     * pause, the next pause is twice as long, up to {@code PAUSE_VOTES_MAX}.
      */
     private static final int PAUSE_VOTES_AT_FIRST = 64;
     private static final int PAUSE_VOTES_MAX = 256;
-    /** After this many votes in a row, a lull is probably not caused by bundling, and the pause is short again. */
+    /**
+     * If this many votes were bundled without a lull, bundling is probably not the cause of the next lull. The pause
+     * after that lull then lasts only {@code PAUSE_VOTES_MIN} votes.
+     */
     private static final int PROVING_VOTES = 2 * INSTANCES;
     private static final int PAUSE_VOTES_MIN = 4;
-    /** A bundle is sent once its votes and batches have this size, which one system call can still send. */
+    /** A bundle is sent once its votes and batches reach this size, which still fits into one system call. */
     private static final int BYTES_MAX = 48 << 10;
 
     private final ArrayDeque<Accepted> held = new ArrayDeque<>(INSTANCES);
@@ -59,9 +66,9 @@ final class VoteBundle {
     /**
      * Adds a vote that the peer is not waiting for.
      *
-     * @param hasShortLink whether a link with a short round trip leads to the peer. Only then may the wait for the next
-     *     vote grow. A distant leader needs the votes to keep its instances flowing, and a leader without a link would
-     *     soon repeat its accepts
+     * @param hasShortLink whether this node has a link to the peer, and that link has a short round trip. Only then may
+     *     the bundle wait longer than {@code LULL_NANOS_MIN} for its next vote. A longer wait would stall the pipeline
+     *     of a distant leader, and would cause a leader without a link to retransmit its accepts
      */
     void add(Accepted vote, boolean hasShortLink, long nowNanos) {
         lullNanosMax = hasShortLink ? HELD_NANOS_MAX : LULL_NANOS_MIN;
@@ -77,12 +84,13 @@ final class VoteBundle {
         isDue |= votes <= 0;
     }
 
-    /** Notes a message that goes to the peer at once. */
+    /** Notes that a message is sent to the peer without being held back. */
     void onSentAtOnce(Message message, long nowNanos) {
         if (message instanceof Accepted vote) {
             count(vote, nowNanos);
         } else if (message instanceof ReadAnswer) {
-            // The read may wait for an instance that another acceptor has named, and that this acceptor accepts next.
+            // Pause bundling, because the peer is performing a linearizable read. Another acceptor's answer may name an
+            // instance that this acceptor is about to accept, and the read may then need this acceptor's vote.
             votes = Math.min(votes, -PAUSE_VOTES_AT_FIRST);
         }
     }

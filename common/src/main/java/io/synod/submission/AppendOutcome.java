@@ -9,7 +9,8 @@ public sealed interface AppendOutcome {
 
     /**
      * The append has an outcome that a single value could also have: it was decided, it was refused, or its outcome is
-     * unknown. A decided append begins at the position in {@code outcome}. A refusal here is never for a conflict.
+     * unknown. A decided append begins at the position in {@code outcome}. A conflict is never reported as a refusal
+     * here, but as {@link Conflicting}.
      */
     record Submitted(ValueOutcome outcome) implements AppendOutcome {}
 
@@ -17,7 +18,8 @@ public sealed interface AppendOutcome {
      * A stream has changed, or a consumer is not at the expected position. No part of the append is delivered, or ever
      * will be (rule T7).
      *
-     * @param conflicts the failed conditions and the failed moves of consumers; at least one entry
+     * @param conflicts the conditions that failed, and the consumers whose positions could not be moved; at least one
+     *     entry
      */
     record Conflicting(LogId log, List<Conflict> conflicts) implements AppendOutcome {}
 

@@ -99,7 +99,7 @@ public final class CallBatcher<V> {
         begin(add(command));
     }
 
-    /** Lets another thread submit the command, so that the calling thread's next calls can join the same turn. */
+    /** Submits a command from another thread, so that the calling thread's next calls can join the same turn. */
     public void callSoon(Command command) {
         Turn gathering = add(command);
         if (gathering != null) {
@@ -114,8 +114,9 @@ public final class CallBatcher<V> {
 
     /**
      * Returns the gathering turn, which is an empty batch that only lets calls accumulate. If no turn is in progress, a
-     * gathering turn is created. Returns null while a turn with calls is in progress. Each caller yields in
-     * {@link #begin}, and the first caller that runs again ends the gathering turn.
+     * gathering turn is created. Returns null while a turn with calls is in progress. Each thread that gets the
+     * gathering turn yields the processor in {@link #begin}. The first of these threads to be scheduled again ends the
+     * gathering turn.
      */
     private @Nullable Turn gather() {
         if (current == null) {

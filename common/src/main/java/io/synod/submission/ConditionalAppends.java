@@ -83,7 +83,7 @@ public final class ConditionalAppends {
     /**
      * Checks that the cluster supports streams (rule T12). Until support is confirmed, each call asks all learners and
      * waits for their answers. The learners are asked again when the log changes, because the new log may have been
-     * restored from before the upgrade.
+     * restored from a backup that predates the upgrade to streams.
      *
      * @throws StreamCalls.ImpossibleException if the cluster does not support streams, or no learner answers
      */
@@ -122,8 +122,9 @@ public final class ConditionalAppends {
 
     /**
      * Submits an append. The call may block until the submitter has room. The first call also waits for answers from
-     * learners. A later call waits for a learner if {@code log} is a known id that may be outdated. That is the case if
-     * {@code log} is a former log, or if no append was decided in the last two seconds.
+     * learners. Later calls wait for a learner only if the log may have changed. If {@code log} is not
+     * {@link LogId#UNKNOWN}, a learner is asked to check it in two cases: it differs from the submitter's present log,
+     * or no append was decided in the last two seconds.
      *
      * @param key the idempotency key; null if and only if {@link AtomicAppend#hasKey} is false
      * @param log the log that the append's positions belong to; {@link LogId#UNKNOWN} stands for the present log
@@ -271,8 +272,8 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Asks the learners in turn to check an append's conditions and its moves of consumers. If one learner no longer
-     * retains a position, the other learners are asked too.
+     * Asks the learners in turn to check an append's conditions, and the positions of the consumers that the append
+     * moves. If one learner no longer retains a position, the other learners are asked too.
      *
      * @param log the log that the positions belong to; {@link LogId#UNKNOWN} stands for the present log
      */

@@ -5,10 +5,10 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Decides when an idle consumer should store its position. A consumer is idle while it searches the log and finds no
- * values of its streams. It must still store its position now and then. Otherwise retention would drop the stored
- * position, and the consumer would seem to lag. But storing a position (a move) adds an instance to the log, and that
- * instance makes the other idle consumers lag again. So idle consumers must not keep causing each other to move. Not
- * thread-safe.
+ * values of its streams. It must still store its position now and then. Otherwise retention would drop the part of the
+ * log that the stored position points to, and the consumer would seem to lag. But storing a position (a move) adds an
+ * instance to the log, and that instance makes the other idle consumers lag again. So this class spaces the moves out,
+ * to keep idle consumers from triggering each other's moves in a rapid cycle. Not thread-safe.
  */
 public final class ConsumerPace {
 

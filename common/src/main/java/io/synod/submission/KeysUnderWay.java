@@ -50,7 +50,7 @@ final class KeysUnderWay {
     }
 
     /**
-     * Gives a value's outcome to all requests that wait for it. Returns false if {@code serial}, the client's running
+     * Gives a value's outcome to all requests that wait for it. Returns false if {@code serial}, the client's serial
      * number for the value, belongs to no outstanding value with a key.
      */
     boolean complete(long serial, ValueOutcome outcome) {

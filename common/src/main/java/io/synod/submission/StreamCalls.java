@@ -35,7 +35,8 @@ public interface StreamCalls {
     int streamLevel() throws IOException, InterruptedException;
 
     /**
-     * Asks the learner to check an append's conditions and its moves of consumers against the log.
+     * Asks the learner to check an append against the log: the append's conditions, and the positions of the consumers
+     * that the append moves.
      *
      * @param log the log that the append's positions belong to; {@link LogId#UNKNOWN} stands for the present log
      */

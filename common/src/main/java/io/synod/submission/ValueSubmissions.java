@@ -24,13 +24,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes values from any thread to the client, which runs on the event loop's thread and takes all waiting values at
  * once. The values of one thread stay in their order. If too many calls wait, or the client's queue is full, a value is
- * refused and its caller is told at once. If an outstanding value here has the same idempotency key as a new value, the
- * new value is not submitted. Its caller gets the first value's outcome if the two values are equal, and a refusal
- * otherwise.
+ * refused and its caller is told at once. A value is <em>outstanding</em> from the time when the client takes it until
+ * it has an outcome. A new value is not submitted if it has the same idempotency key as an outstanding value. If the
+ * two values are equal, the new value's caller gets the outstanding value's outcome. Otherwise the new value is
+ * refused.
  */
 public final class ValueSubmissions implements OutputSink {
 
-    /** The most calls of {@code submit} that may wait for the event loop to take their values. */
+    /** The maximum number of calls of {@code submit} that may wait for the event loop to take their values. */
     private static final int WAITING_MAX = 1 << 17;
     /**
      * The client's lane (an ordered sequence of values with its own session) that carries all values. All threads use
@@ -59,8 +60,8 @@ public final class ValueSubmissions implements OutputSink {
         private final @Nullable List<ValueKey> keys;
         private final Outcomes outcomes;
         /**
-         * The call's first {@code handled} values have an outcome, or wait for one in {@code pending} or {@code keyed}.
-         * Only the loop's thread uses this count.
+         * How many of the call's values, counted from the first, are handled. A handled value either has its outcome,
+         * or waits for its outcome in {@code pending} or {@code keyed}. Only the loop's thread uses this count.
          */
         private int handled;
 
@@ -155,8 +156,8 @@ public final class ValueSubmissions implements OutputSink {
     }
 
     /**
-     * Submits values in their order. If a value is too large, only that value is refused. Otherwise, if the values have
-     * no keys, the client takes either all of them or none.
+     * Submits values in their order. Values without keys are normally taken by the client all together or not at all.
+     * But if a value is too large, that value is refused, and the other values are submitted one by one.
      *
      * @param values one or more values; neither the list nor the values may be changed afterwards
      * @param keys the idempotency key of each value, null if none has one
@@ -290,7 +291,8 @@ public final class ValueSubmissions implements OutputSink {
         Admission admission = client.submit(LANE, arrival.values.subList(from, from + count), nowNanos);
         RefusalReason refusal = admission.refusal();
         if (refusal == null) {
-            // The lambda must not hold the arrival, which would keep the values in memory until their outcome.
+            // The lambda must not capture the Arrival object, or the values would stay in memory until their outcomes
+            // are known.
             Outcomes outcomes = arrival.outcomes;
             pending.addLast(new Pending(admission.firstSerial(), count,
                     (first, told, outcome) -> outcomes.accept(from + first, told, outcome)));

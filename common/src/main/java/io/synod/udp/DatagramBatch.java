@@ -17,7 +17,10 @@ public final class DatagramBatch {
     /** One byte more than the largest payload, to distinguish a truncated datagram from a datagram that just fits. */
     static final int ROOM_BYTES = 65_508;
 
-    /** The most datagrams that Linux returns in one call. A batch has this many spare slots beyond its limit. */
+    /**
+     * The maximum number of datagrams that Linux returns in one call. A batch has this many spare slots beyond its
+     * limit.
+     */
     private static final int RECEIVED_TOGETHER_MAX = 128;
 
     private final int datagramsMax;

@@ -4,9 +4,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Detects a flood of refused datagrams, and limits the time that the node spends on the flood. A datagram counts as
- * refused if the node does not act on it. A flood begins when many datagrams are refused. During a flood, the datagrams
- * of unknown sources are read for only a small share of the time. The flood ends when the node has kept up with those
- * datagrams for a while.
+ * refused if the node does not act on it. A flood begins when many datagrams are refused. During a flood, the node
+ * spends only a small share of its time on reading datagrams from unknown sources (defined below). The flood ends when
+ * the node has kept up with those datagrams for a while.
  *
  * <p>During a flood, each source whose datagrams are acted on gets its own socket ({@link SourceSockets}). All other
  * sources are <em>unknown</em>. At the start of the flood, the node still reads all datagrams as usual, to find out
@@ -28,7 +28,7 @@ final class FloodControl {
      */
     static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** During a flood, unknown sources are read for {@code 1 / SHARE} of the time. */
+    /** During a flood, the node spends {@code 1 / SHARE} of its time on datagrams from unknown sources. */
     static final int SHARE = 50;
 
     /** A flood ends once the node has kept up with the datagrams of unknown sources for this long. */
@@ -49,7 +49,7 @@ final class FloodControl {
         return flooded;
     }
 
-    /** Whether unknown sources are read only for a share of the time. */
+    /** Whether the node currently limits the time that it spends on datagrams from unknown sources. */
     boolean isLimited(long nowNanos) {
         return flooded && nowNanos - limitedFromNanos >= 0;
     }

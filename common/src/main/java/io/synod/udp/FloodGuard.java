@@ -128,8 +128,8 @@ final class FloodGuard {
     private void receiveFromSockets(DatagramBatch batch, int datagramsMax) throws IOException {
         ready.clear();
         selector.selectNow(noteReady);
-        // Rotate the first source, so that a source that always has more datagrams than fit into the batch cannot
-        // starve the others.
+        // Start with a different source each time. Otherwise a source that always fills the batch would starve the
+        // other sources.
         turn++;
         for (int i = 0; i < ready.size(); i++) {
             sockets.drain(ready.get(Math.floorMod(turn + i, ready.size())), drain, batch, datagramsMax, begunNanos);

@@ -9,13 +9,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The small part of {@code java.lang.foreign} that {@link SocketCalls} needs. This module is compiled for Java 21,
- * which lacks that API, so this class makes the method handles by reflection. Calling these handles costs the same as
- * calling any other method handle.
+ * The small part of {@code java.lang.foreign} that {@link SocketCalls} needs. This module is compiled for Java 21, in
+ * which that API is only a preview, so this class creates the method handles by reflection. Calling these handles costs
+ * the same as calling any other method handle.
  */
 final class ForeignFunctions {
 
-    /** The first version of Java that has {@code java.lang.foreign}. */
+    /** The first version of Java in which {@code java.lang.foreign} is a final API. */
     private static final int FIRST_VERSION = 22;
 
     private ForeignFunctions() {}

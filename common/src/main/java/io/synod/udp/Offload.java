@@ -68,7 +68,7 @@ final class Offload {
 
     private void link() {
         try {
-            // The first call of a method handle is slow, like linking, so each handle is called once here. The
+            // The first call of a method handle is slow too, so this background thread calls each handle once. The
             // descriptor -1 is invalid, so the calls have no effect.
             SocketCalls calls = new SocketCalls();
             calls.recvmsg(-1, 0);

@@ -34,7 +34,7 @@ final class OffloadSocket {
         UNSUPPORTED
     }
 
-    /** The most datagrams that Linux sends in one call. Newer kernels allow twice as many. */
+    /** The maximum number of datagrams that Linux sends in one call. Newer kernels allow twice as many. */
     static final int SEGMENTS_MAX = 64;
 
     private static final int SOL_UDP = 17;

@@ -5,7 +5,7 @@ import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configured address of a peer: a host, by name or by number, and a UDP port.
+ * The configured address of a peer: a host name or IP address, and a UDP port.
  *
  * @param host a name, an IPv4 address, or an IPv6 address without brackets
  * @param port 1 to 65535

@@ -43,7 +43,7 @@ public final class PeerDirectory implements AutoCloseable {
      * @param node its id
      * @param configured the address as configured
      * @param address the address in use; null while the name is not resolved
-     * @param problem why the name is not resolved; null when it is
+     * @param problem why the name is not resolved yet, or why its latest lookup failed; otherwise null
      */
     public record Peer(NodeId node, PeerAddress configured, @Nullable InetSocketAddress address,
             @Nullable String problem) {}
@@ -71,7 +71,8 @@ public final class PeerDirectory implements AutoCloseable {
 
     /**
      * The names of all peers are looked up once in this many rounds of lookups. Looking up only silent peers would not
-     * be enough. A peer that has moved to another address receives nothing from this node, but can still send.
+     * be enough. A peer that has moved to another address receives nothing from this node, but it can still send, so it
+     * may never appear silent.
      */
     static final int LOOKUPS_PER_FULL = 10;
 

@@ -42,8 +42,8 @@ final class SourceSockets {
     static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * A source's socket counts as broken if it has been open for this long and has received nothing, although that
-     * source's datagrams keep arriving at the node's normal socket.
+     * How long a source's new socket may stay without its first datagram. If the socket has received nothing after this
+     * time, and the source's datagrams still arrive at the common socket, the new socket counts as broken.
      */
     static final long UNUSED_NANOS = TimeUnit.SECONDS.toNanos(10);
 

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * next datagram. A network error is only counted, because any datagram may be lost anyway.
  *
  * <p>If {@link #judged} detects a flood of refused datagrams, each source of valid datagrams gets its own socket at the
- * same port until the flood is over. Meanwhile, the datagrams of all other sources are read for only a fiftieth of the
- * time. So a flood takes no buffer space away from the valid datagrams, and costs the node little time.
+ * same port until the flood is over. Meanwhile, the node spends only a fiftieth of its time on the datagrams of all
+ * other sources. So a flood takes no buffer space away from the valid datagrams, and costs the node little time.
  *
  * <p>Only one thread at a time may receive, call {@code judged}, send and wait. Any thread may call {@link #open},
  * {@link #close}, {@link #wakeup} and the methods that only report state.
@@ -145,8 +145,8 @@ public final class UdpEndpoint implements AutoCloseable {
     /**
      * Sets a listener for the description that {@link #path} returns. The listener is called as soon as offload or NIO
      * is chosen, and again whenever the description changes. The listener may be called on any thread. If the endpoint
-     * is not open, this method does nothing. That is no error, because a loop can fail and close its endpoint while the
-     * node is still starting.
+     * is not open, this method does nothing. Such a call is not an error, because a loop can fail and close its
+     * endpoint while the node is still starting.
      */
     public void watchPath(Consumer<String> listener) {
         Socket s = socket;
