@@ -26,8 +26,9 @@ final class Attempts {
     /** Sends a block, for the first time or again. */
     void send(Block block, long nowNanos, Effects effects) {
         if (block.sends > 0 && !block.waiting && proposers.isOnItsWay(block, nowNanos)) {
-            // The link to the proposer still carries the block, and would drop a second copy. The proposer could never
-            // refuse the dropped copy, so the copy must not count as a send.
+            // The link to the proposer still carries the block, and would drop a second copy. That copy must not count
+            // as a send. The proposer would never see it and so never refuse it, and the client could then never be
+            // certain that the block was refused.
             return;
         }
         if (block.sends > 0) {

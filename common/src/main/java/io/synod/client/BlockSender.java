@@ -117,7 +117,7 @@ final class BlockSender {
         }
     }
 
-    /** Resends each block that counts as lost because a block that was sent later is already decided. */
+    /** Resends the lost blocks. A block counts as lost if a block that was sent later is already decided. */
     void resendOvertaken(long nowNanos, Effects effects) {
         if (!lossSuspected) {
             return;

@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A client <i>leaves</i> when {@link ClientSettings#idleNanos} have passed without a new value. The client closes
  * its sessions, and its learner deregisters, so that acceptors stop sending it the votes for other clients' values. The
- * client returns when it is given the next value.
+ * client returns with the next submitted value or read.
  */
 public final class Client implements Role {
 
@@ -140,7 +140,7 @@ public final class Client implements Role {
         return RoleType.CLIENT;
     }
 
-    /** The log that values are delivered in; unknown before the client's learner has begun. */
+    /** The log that values are delivered in; unknown until an acceptor has told the client's learner the log's id. */
     public LogId logId() {
         return learner.logId();
     }

@@ -28,8 +28,9 @@ import io.synod.role.SettingRange;
  *     {@link Long#MAX_VALUE} for no limit
  * @param resendNanosMin the shortest time before something is sent again
  * @param resendNanosMax the longest time before something is sent again
- * @param locates whether the client asks one of the cluster's learners when the client's own learner cannot know a
- *     value's index within the instance. The value's outcome then waits for the answer
+ * @param locates whether the client may ask the cluster's learners for facts that its own learner cannot know: a
+ *     value's index within its instance, and which value was delivered under an idempotency key. The value's outcome
+ *     then waits for the answer
  * @param leaderTimeoutNanos how long a leader may be silent before the proposers elect a new leader
  */
 public record ClientSettings(
@@ -129,7 +130,7 @@ public record ClientSettings(
                 leaderTimeoutNanos);
     }
 
-    /** Limits blocks of several values to what fits into a datagram of this size. */
+    /** Returns a copy in which a block of several values must fit into a datagram of the given size. */
     public ClientSettings withDatagramBytesMax(int value) {
         return new ClientSettings(layout, learner, proposer, lanes, window, windowBytes, queueValuesMax, queueBytesMax,
                 Math.max(64, value - DATAGRAM_OVERHEAD_BYTES), valueBytesMax, deadlineNanos, idleNanos, resendNanosMin,

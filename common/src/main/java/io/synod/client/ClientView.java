@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * A client's state at one time.
  *
  * @param away whether the client was idle and has therefore closed its sessions and deregistered; the next submitted
- *     value makes the client active again
+ *     value or read makes the client active again
  * @param proposer the id of the proposer that the client sends to
  * @param leader the id of the proposer that leads, as far as the client knows; -1 if it knows no leader
  * @param roundTripNanos the smoothed time from a send to its delivery, in nanoseconds; 0 if not measured yet

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * values, and {@link BlockSender} sends them.
  *
  * <pre>
- *   IDLE --begin--> OPENING --opened--> OPEN --its own contents refused--> CLOSING
+ *   IDLE --begin--> OPENING --opened--> OPEN --oldest block rejected-----> CLOSING
  *     ^                                  |                                    |
  *     +---------- ended or lost ---------+------------------------------------+
  * </pre>
@@ -29,12 +29,13 @@ final class Lane {
     enum State {
         /** The lane has no session, and has not asked for a session. */
         IDLE,
-        /** An opening entry was sent. */
+        /** The lane has sent the log entry that opens a session. */
         OPENING,
         OPEN,
         /**
-         * The session cannot continue. A closing entry was sent. Once that entry is delivered, the client knows for
-         * certain which values of the session were delivered.
+         * The session cannot continue. Its oldest block was refused as too large or malformed, and the lane has sent
+         * the log entry that closes the session. Once that entry is delivered, the client knows for certain which
+         * values of the session were delivered.
          */
         CLOSING
     }
@@ -128,7 +129,7 @@ final class Lane {
         return new Admission(null, outstanding.take(values, key, bytes, nowNanos));
     }
 
-    /** Draws a nonce; the opening entry is sent in the next {@link #onRound}. */
+    /** Starts to open a session by drawing its nonce. The next {@link #onRound} sends the entry that opens it. */
     void begin(long nowNanos) {
         requireState(State.IDLE, State.OPENING);
         state = State.OPENING;
@@ -197,8 +198,8 @@ final class Lane {
 
     /**
      * Asks one of the cluster's learners about a run of delivered values, if the client's own learner cannot know the
-     * answer. The question is either the index of the run's first value, or which value was delivered under the run's
-     * idempotency key. Returns null if there is nothing to ask.
+     * answer. If the run has an idempotency key, the lane asks which value was delivered under that key. Otherwise it
+     * asks for the index of the run's first value. Returns null if there is nothing to ask.
      */
     private Locator.@Nullable Question ask(Run run, long instance, LogId logId, long nowNanos) {
         ValueKey key = outstanding.nextKey();
@@ -306,8 +307,9 @@ final class Lane {
 
     /**
      * Resends the blocks that should have been delivered by now. Most timeouts resend only the oldest block. If other
-     * blocks were lost too, the delivery of the oldest block reveals those losses. All blocks are resent, up to a limit
-     * in bytes, after a change of proposer and at the timeouts that {@link ResendTimer#isTimeForAll} selects.
+     * blocks were lost too, the delivery of the oldest block reveals those losses. After a change of proposer, all
+     * blocks are resent, up to a limit in bytes. The same happens at the timeouts that {@link ResendTimer#isTimeForAll}
+     * selects.
      */
     private void onTimeout(boolean timedOut, boolean moved, long nowNanos, Effects effects) {
         if (!timedOut) {
@@ -379,7 +381,10 @@ final class Lane {
         return state == State.OPEN && outstanding.isEmpty() && outstanding.outcomes().isEmpty();
     }
 
-    /** Closes the session because the client is idle. The lane opens a new session after the client's next value. */
+    /**
+     * Closes the session because the client is idle. The lane opens a new session when the next value is submitted to
+     * the client.
+     */
     void leave(Effects effects) {
         onStop(effects);
         outstanding.endSession(session, true, effects);

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the cluster's learners for facts that the learner inside this client cannot know: the index of a {@code Run}'s
- * first value, and which value was delivered under an idempotency key. Each question is repeated after growing waits,
- * for a bounded time. If no answer comes, the result is unknown.
+ * first value, and which value was delivered under an idempotency key. Each question is repeated with exponential
+ * backoff, for a bounded time. If no answer comes, the result is unknown.
  */
 final class Locator {
 
@@ -152,7 +152,7 @@ final class Locator {
         });
     }
 
-    /** Sends the questions that are due, and gives up those whose time is over. */
+    /** Sends the questions that are due, and gives up the questions that have timed out. */
     void onRound(long nowNanos, Effects effects) {
         if (nowNanos < nextNanos) {
             return;

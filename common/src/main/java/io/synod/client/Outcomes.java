@@ -6,11 +6,10 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Outputs the outcomes of a lane in the order of the serials, and counts them. Sometimes the client must ask a learner
- * for a value's index in its instance. That value's outcome and all later outcomes then wait for the answer.
- * {@link Locator} bounds that wait. A value with an idempotency key may have been delivered elsewhere in the log, so
- * its outcome depends on a learner's answer too. But an answer about a key does not hold up the values that have no
- * key.
+ * Outputs and counts the outcomes of a lane's values, in the order in which the values were submitted. Sometimes the
+ * client must ask a learner for a value's index in its instance. That value's outcome and all later outcomes then wait
+ * for the answer. {@link Locator} bounds that wait. A value with an idempotency key may have been delivered elsewhere
+ * in the log, so its outcome depends on a learner's answer too. But values without a key do not wait for that answer.
  */
 final class Outcomes {
 
@@ -116,9 +115,10 @@ final class Outcomes {
 
     /**
      * Returns the outcome of a value that has a key. A learner's answer names the instance in which a value was
-     * delivered under that key. The submitted value has an instance of its own, in which it would be delivered if its
-     * key were new. If the answer names that instance or an earlier one, the answer determines the outcome. If the
-     * answer names a later instance, learners have forgotten the key in between, and the outcome is unknown.
+     * delivered under that key. This method compares that instance with the submitted value's <i>turn</i>: the instance
+     * in which the value would be delivered if its key were new. A delivery at or before the turn determines the
+     * outcome. A delivery after the turn means that learners have since forgotten the key, and that the key was used
+     * again. The outcome is then unknown.
      */
     private ClientOutput judged(Keyed keyed) {
         ClientOutput.Decided outcome = keyed.outcome;

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values of one lane that have no outcome yet. A value first waits, and is then <i>sealed</i>: it is encoded into a
- * block and gets its number in the session. Each value also has a <i>serial</i>. Serials continue across the lane's
- * sessions, while numbers begin at 1 in each session. Outcomes are given in the order of the serials, so the values
- * without an outcome always have the highest serials.
+ * block and gets its number in the session. Each value also has a <i>serial</i>, which is its position among all values
+ * of the lane. Serials continue across the lane's sessions, while numbers begin at 1 in each session. Outcomes are
+ * given in the order of the serials, so the values without an outcome always have the highest serials.
  */
 final class OutstandingValues {
 
@@ -26,8 +26,7 @@ final class OutstandingValues {
      * @param instance the instance in which the run became deliverable. A run is deliverable once its values and the
      *     session's earlier values are all decided
      * @param firstIndex the index of the run's first value; below 0 if the index is not known
-     * @param question what the client asks one of the cluster's learners about the run; null if there was nothing to
-     *     ask
+     * @param question the client's question to the cluster's learners about the run; null if there was nothing to ask
      */
     record Place(SessionId session, long instance, int firstIndex, Locator.@Nullable Question question) {}
 
@@ -179,8 +178,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Gives delivered values their outcomes. Returns false if the values are not the next values in this lane's blocks,
-     * which means that the log has more values of the session than the client sent.
+     * Gives delivered values their outcomes. Returns false if the values are not the next values in this lane's blocks.
+     * In that case either the log has more values of the session than the client sent, or a value was delivered twice.
      */
     boolean deliver(long firstNumber, int count, Place place, long nowNanos, Effects effects) {
         int done = 0;
@@ -333,7 +332,8 @@ final class OutstandingValues {
 
     /**
      * Gives an outcome to a block's values with serials below {@code endSerial}. Values that already have an outcome
-     * are skipped. The outcome is a refusal for {@code reason}, or unknown if {@code reason} is null.
+     * are skipped. The values are refused with the given {@code reason}. If {@code reason} is null, their outcome is
+     * unknown.
      */
     private void settle(
             Block block, long endSerial, @Nullable RefusalReason reason, SessionId session, Effects effects) {

@@ -17,8 +17,9 @@ import java.util.Arrays;
 /**
  * Chooses the proposer that the client sends to. The client prefers the leader, which it learns from the proposers'
  * hints and the acceptors' beacons. If the chosen proposer is silent, the client changes to another proposer. The
- * silent proposer is then avoided for a while, because it may be the leader and yet be out of this client's reach. If
- * the silent proposer wins a new election, the client returns to it at once.
+ * client then avoids the silent proposer for a while, even if hints name it as the leader, because this client may be
+ * unable to reach a leader that other nodes can reach. If the silent proposer wins a new election, the client returns
+ * to it at once.
  */
 final class ProposerChoice {
 
@@ -39,8 +40,8 @@ final class ProposerChoice {
     /**
      * @param first the id of the proposer to begin with
      * @param leaderTimeoutNanos how long a leader may be silent. If a beacon reports a longer silence, the client
-     *     ignores the leader that the beacon names. The client gives up a silent proposer only after at least half this
-     *     time
+     *     ignores the leader that the beacon names. The chosen proposer must be silent for at least half this time
+     *     before the client gives up on it
      */
     ProposerChoice(ClusterLayout layout, int first, long leaderTimeoutNanos) {
         this.layout = layout;

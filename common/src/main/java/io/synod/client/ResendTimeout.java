@@ -34,8 +34,8 @@ final class ResendTimeout {
     /**
      * Returns how long to wait before a resend, after {@code timeouts} timeouts in a row. An overloaded proposer
      * answers with a refusal, so silence more likely means a lost message. The waits therefore stay short for the first
-     * {@link #PROBES} timeouts. Only when the silence has lasted for seconds do the waits double all the way to the
-     * upper bound.
+     * {@link #PROBES} timeouts. By then the silence has lasted for seconds, and each further wait doubles until it
+     * reaches the upper bound.
      */
     long nanosAfter(int timeouts) {
         // Wait longer while no round trip has been measured. The first send may be delayed by a cold start, by a

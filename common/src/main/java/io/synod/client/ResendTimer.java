@@ -39,7 +39,7 @@ final class ResendTimer {
     }
 
     /**
-     * Records that something the lane sent was delivered. The count of timeouts is reset, and the timer restarts if
+     * Records that one of the lane's entries was delivered. The count of timeouts is reset, and the timer restarts if
      * more sends are on their way.
      */
     void progress(boolean moreOnTheWay, long nowNanos) {

@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
  * Tracks what a learner knows of each acceptor, and makes sure that the acceptors keep sending votes and batches. The
  * learner registers at each acceptor, renews the registration before its lease ends, and deregisters when it stops. The
  * learner asks only one acceptor, the <i>source</i>, for batches, and chooses another source if that acceptor is silent
- * while others are heard. An acceptor's votes count only if the acceptor has named this learner's log as its own since
- * the acceptor last started.
+ * while others are heard. An acceptor's votes count only after the acceptor has reported the same log id as this
+ * learner has. After a restart, the acceptor must report that id again.
  */
 final class AcceptorTracker {
 
     private static final long REGISTER_WAIT_NANOS_MIN = 50_000_000;
     private static final long REGISTER_WAIT_NANOS_MAX = 200_000_000;
     /**
-     * A learner returns to the acceptor in its own process no sooner than this after a change of its source, so that a
-     * slow disk does not make the learner change back and forth.
+     * The shortest time after a change of source before the learner switches back to the acceptor in its own process.
+     * The delay keeps the learner from switching back and forth when that acceptor's disk is slow.
      */
     private static final long RETURN_NANOS = 5_000_000_000L;
     private static final long NEVER = Long.MAX_VALUE;
@@ -62,16 +62,19 @@ final class AcceptorTracker {
     /** The highest watermark in the heartbeats that leaders of this learner's log have sent. */
     private long heartbeatWatermark;
     /**
-     * The highest trim point reported by acceptors outside the membership that decides the next instance. A learner
-     * that is behind may no longer hear the acceptors of that membership. Then only the other acceptors can tell the
-     * learner that its next instance is trimmed.
+     * The highest trim point reported by any acceptor that is not a member. Members are the acceptors that decide this
+     * learner's next instance. A learner that is behind may no longer hear any member. Then only a non-member can tell
+     * the learner that its next instance is trimmed.
      */
     private long trimmedElsewhere;
     private long votedNanos;
     private long nextSourceCheckNanos;
     private boolean started;
     private boolean envelopes;
-    /** The message that follows each registration of a client; null until {@link #nameSessions} is called. */
+    /**
+     * The message that lists a client's sessions, and is sent after each registration; null until {@link #nameSessions}
+     * is called.
+     */
     private @Nullable OwnSessions ownSessions;
 
     /** @param logId the log, if it is known already; else {@link LogId#UNKNOWN} */
@@ -82,8 +85,8 @@ final class AcceptorTracker {
         for (int i = 0; i < states.length; i++) {
             states[i] = new State();
         }
-        // A learner in a replica's process uses that replica as the source, so that no batch crosses the network for
-        // it. Other learners choose at random, to spread the load.
+        // A learner in a replica's process uses that replica as the source, so that its batches need not cross the
+        // network. Other learners choose at random, to spread the load.
         source = hasReplicaHere() ? settings.replicaHere()
                 : settings.layout().acceptorNodes().get(random.nextInt(settings.quorums().acceptors())).id();
     }
@@ -133,8 +136,9 @@ final class AcceptorTracker {
     }
 
     /**
-     * Sets the sessions that the learner inside a client names as its own. If they have changed, the learner registers
-     * again at once. A client with too many sessions for one message names none.
+     * Sets the client's sessions, which the learner inside that client lists for the acceptors with each registration.
+     * If the sessions have changed, the learner registers again at once. If the sessions do not fit into one message,
+     * the learner sends an empty list.
      */
     void nameSessions(List<SessionId> sessions, long nowNanos) {
         List<SessionId> named = sessions.size() <= OwnSessions.SESSIONS_MAX ? sessions : List.of();
@@ -281,14 +285,14 @@ final class AcceptorTracker {
         }
     }
 
-    /** Returns whether an acceptor has named this learner's log as its own since the acceptor last started. */
+    /** Returns whether an acceptor, since its last start, has reported the same log id as this learner has. */
     boolean isOfLog(int acceptor) {
         return logId.isKnown() && states[acceptor].logId.equals(logId);
     }
 
     /**
-     * Returns whether the acceptors belong to another log. That is so if many acceptors name the same other log, and
-     * the remaining acceptors cannot form a phase-2 quorum.
+     * Returns whether the acceptors belong to another log. They do if so many acceptors report the same foreign log id
+     * that the remaining acceptors cannot form a phase-2 quorum.
      */
     boolean isOtherLog() {
         return otherLog().isKnown();

@@ -6,14 +6,15 @@ import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the <i>verdict</i> of each recent append, which says whether the append succeeded. Clients may ask for
- * these verdicts. Verdicts are not stored in snapshots, so a learner may not know the verdict of an append.
+ * Remembers the <i>verdicts</i> of recent atomic appends to streams. A verdict says whether the append succeeded.
+ * Clients may ask for these verdicts. Verdicts are not stored in snapshots, so a learner may not know the verdict of an
+ * append.
  */
 final class AppendVerdicts {
 
     /**
-     * The most verdicts that are remembered. This limit is high enough, because a client has at most 4,096 questions
-     * open, and asks for a verdict within a round trip of the delivery.
+     * The most verdicts that are remembered. This limit is high enough, because a client has at most 4,096 unanswered
+     * questions, and asks for a verdict within a round trip of the delivery.
      */
     private static final int VERDICTS_MAX = 1 << 15;
 

@@ -46,7 +46,7 @@ final class DeliveredChanges {
     /**
      * Returns the highest instance that this node may report to other nodes as decided. The result lies before any
      * change of members that this node has not adopted yet. If this node reported a later instance, the other nodes
-     * might never look for that change (rule M3).
+     * might never find out about that change (rule M3).
      */
     long tellable(long position) {
         Change next = changes.peekFirst();

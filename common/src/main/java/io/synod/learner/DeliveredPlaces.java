@@ -65,7 +65,7 @@ final class DeliveredPlaces {
         first++;
     }
 
-    /** Returns the answer to a question; null while the instance is not delivered, so that the client asks again. */
+    /** Answers a client's question about a value's index. Returns null if the value's instance is not delivered yet. */
     @Nullable
     Located answer(Locate locate) {
         int index = find(locate.instance(), locate.session(), locate.number());

@@ -103,8 +103,8 @@ final class Delivery {
     }
 
     /**
-     * Returns the time at which to write the next slice of a snapshot. While a snapshot is in progress, that time is
-     * always due, so the slices are written without a pause.
+     * Returns the time at which to write the next slice of a snapshot. While a snapshot is in progress, the next slice
+     * is always due at once, so the slices are written without a pause.
      */
     long nextDeadlineNanos() {
         return nextSliceNanos;
@@ -189,7 +189,7 @@ final class Delivery {
      * Returns the counters since the start.
      *
      * @param requests how many resend requests were sent
-     * @param readQuestions how many read questions were asked
+     * @param readQuestions how many questions were sent to the acceptors for reads ({@link ReadQuestions})
      * @param droppedVotes how many votes were dropped without being counted
      */
     LearnerStats stats(long requests, long readQuestions, long droppedVotes) {

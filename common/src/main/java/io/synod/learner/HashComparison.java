@@ -8,11 +8,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares this learner's rolling hashes with those that other learners report (rule S13). A learner that differs from
- * a majority of the configured learners is wrong, and stops. If there are few learners or some are silent, it can
- * happen that no hash has a majority. In that case a learner stops if it sees a hash that differs from its own. It
- * stops at once if all learners have reported their hashes. Otherwise it first gives the missing learners time to
- * report.
+ * Compares this learner's rolling hashes with those that other learners report (rule S13). If a majority of the
+ * configured learners agrees on a different hash, this learner's log is wrong, and this learner stops. If there are few
+ * learners or some are silent, it can happen that no hash has a majority. In that case a learner stops if it sees a
+ * hash that differs from its own. It stops at once if all learners have reported their hashes. Otherwise it first gives
+ * the missing learners time to report.
  */
 final class HashComparison {
 

@@ -40,10 +40,11 @@ import org.jspecify.annotations.Nullable;
  * compares hashes. {@link TrimRequester} asks acceptors to trim. {@link ReadQuestions} finds out which instance a read
  * must wait for.
  *
- * <p>A configured learner begins after the last instance in its store, or at instance 1 if the store is empty. Only
- * after its service has made an instance durable does the learner report that it holds the instance. The learner inside
- * a client begins after the highest instance that the acceptors know to be decided, and delivers only the values of the
- * sessions that it is told to expect. It sends no reports and compares no hashes.
+ * <p>A <i>configured</i> learner is a learner that has an id in the cluster, as opposed to the learner inside a client.
+ * A configured learner begins after the last instance in its store, or at instance 1 if the store is empty. It reports
+ * that it holds an instance only after its service has made that instance durable. The learner inside a client begins
+ * after the highest instance that the acceptors know to be decided, and delivers only the values of the sessions that
+ * it is told to expect. It sends no reports and compares no hashes.
  */
 public final class Learner implements Role {
 
@@ -146,9 +147,9 @@ public final class Learner implements Role {
     }
 
     /**
-     * Outputs a notice if this learner has stopped or started being a member. A learner that is not a member still
-     * serves its peers, and keeps delivering as long as acceptors serve it. But readers must not assume that its log is
-     * complete (rule M24).
+     * Outputs a notice if this learner has left or joined the cluster's membership. A learner that is not a member
+     * still serves its peers, and keeps delivering as long as acceptors serve it. But readers must not assume that its
+     * log is complete (rule M24).
      */
     private void noteWhetherMember(Memberships known, Effects effects) {
         String why = known.leaveOut(settings.layout().learner(settings.id()))
@@ -185,7 +186,7 @@ public final class Learner implements Role {
 
     /**
      * Switches to the membership that decides the next instance, once all earlier instances are delivered. A learner
-     * that has not begun yet uses the newest membership.
+     * that has not found its first instance yet uses the newest membership.
      */
     private void followMembers(long nowNanos, Effects effects) {
         Memberships all = memberships;
@@ -315,8 +316,8 @@ public final class Learner implements Role {
 
     /**
      * Records that part of the store is unreadable. The learner continues, but from now on holds only the instances
-     * before the damage. It reports the lower position under a storage id of a higher generation. That report cancels
-     * the learner's earlier reports.
+     * before the damage. It takes a new storage id with a higher generation number, and reports the lower position
+     * under that id. That report cancels the learner's earlier reports.
      *
      * @param drawn a random number for the new storage id
      */
@@ -397,9 +398,9 @@ public final class Learner implements Role {
     }
 
     /**
-     * Starts a read that must see every instance that any learner has delivered before this call. A {@link ReadPoint}
-     * follows when this learner has delivered all those instances. No {@code ReadPoint} follows if the learner stops
-     * first, or too few acceptors answer.
+     * Starts a linearizable read. The read must see every instance that was delivered by any learner before this call.
+     * A {@link ReadPoint} follows when this learner has delivered all those instances. No {@code ReadPoint} follows if
+     * the learner stops first, or too few acceptors answer.
      *
      * @return the question number that the {@link ReadPoint} for this read will carry
      */
@@ -589,7 +590,9 @@ public final class Learner implements Role {
         while (delivery.hasRoom() && window.isReady(window.next())) {
             Bytes envelopes = window.nextEnvelopes();
             if (envelopes != null && Envelopes.hideAny(envelopes, delivery.state().sessions().ids())) {
-                // The acceptor did not know all of this client's sessions. The envelopes that it resends hide nothing.
+                // The acceptor did not know all of this client's sessions, so it summarized some of this client's
+                // blocks as other clients' blocks. Drop the envelopes, so that they are requested again. Resent
+                // envelopes are never summarized.
                 window.dropEnvelopes();
                 acceptors.registerAgain(nowNanos);
                 break;

@@ -55,8 +55,8 @@ class LearnerRules {
     }
 
     /**
-     * Returns whether a second value may be delivered under an idempotency key that was already used. The answer is
-     * always no (rule S8).
+     * Returns whether a value may be delivered although its idempotency key was already used. The answer is always no
+     * (rule S8).
      */
     boolean deliversKeyAgain() {
         return false;
@@ -84,8 +84,8 @@ class LearnerRules {
     }
 
     /**
-     * Returns the instance up to which a learner reports that it holds the log. Only what the store has made durable
-     * counts, because acceptors rely on this report when they trim (rule S9).
+     * Returns the instance up to which a learner reports that it holds the log. Only the instances that the store has
+     * made durable count, because acceptors rely on this report when they trim (rule S9).
      */
     long durable(long delivered, long stored) {
         return stored;
@@ -115,8 +115,9 @@ class LearnerRules {
     }
 
     /**
-     * Returns the number of the read question that a new read must wait for. That is always the next question to the
-     * acceptors, because the answers to the question in progress may be older than the read (rule M12).
+     * Returns the number of the question whose answers a new read must wait for (see {@link ReadQuestions}). That is
+     * always the next question, because acceptors may have answered the question in progress before the read began
+     * (rule M12).
      *
      * @param newest the number of the newest question that was sent
      */
@@ -163,8 +164,9 @@ class LearnerRules {
     }
 
     /**
-     * Returns whether an append's condition holds for a stream that is not remembered. Such a stream may have values up
-     * to {@code floor}, so the condition holds only if the condition's position is above {@code floor} (rule T5).
+     * Returns whether an append's condition holds for a stream that is not remembered. The condition requires that the
+     * stream has no value at or after the position {@code since}. A forgotten stream may have values up to
+     * {@code floor}, so the condition holds only if {@code since} is above {@code floor} (rule T5).
      */
     boolean holdsForForgotten(Place since, Place floor) {
         return floor.isBefore(since);
@@ -179,8 +181,9 @@ class LearnerRules {
     }
 
     /**
-     * Returns whether an append's key is checked before its conditions. The answer is always yes, because otherwise a
-     * repeated append would conflict with its own values (rule T4).
+     * Returns whether an append's idempotency key is checked before its conditions. The answer is always yes. Otherwise
+     * the retry of a successful append would fail its conditions because of the values that the first attempt wrote
+     * (rule T4).
      */
     boolean looksAtKeyFirst() {
         return true;

@@ -69,7 +69,8 @@ public record LearnerSettings(
      * @param othersFirstNanos how long the learner waits before it asks for a trim that is due. The delay lets another
      *     learner ask first. Use 0 if this learner should be the first to ask
      * @param takeOverNanos how long the learner waits after a change of members before it asks to trim the instances
-     *     that the former members decided. The delay lets the learners inside clients get those instances first
+     *     that the former members decided. The delay lets the learners inside clients get those instances first. The
+     *     learner always waits at least {@code leaseNanos}
      */
     public record Trim(boolean allowed, long everyInstances, long everyBytes, long slackInstances, long goneNanos,
             long othersFirstNanos, long takeOverNanos) {

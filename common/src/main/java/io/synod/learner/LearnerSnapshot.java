@@ -33,8 +33,8 @@ public final class LearnerSnapshot implements LearnerOutput {
     }
 
     /**
-     * @param parts the state in parts, because one large array may cause a garbage collection pause that is longer than
-     *     the leader timeout
+     * @param parts the serialized state, split into parts because one large array may cause a garbage collection pause
+     *     that is longer than the leader timeout
      */
     LearnerSnapshot(long instance, LogId logId, List<Bytes> parts) {
         this.instance = instance;

@@ -7,8 +7,8 @@ package io.synod.learner;
  * @param valuesDelivered values delivered
  * @param duplicates values that were dropped because the same value had already been delivered or buffered
  * @param refused decided values that are never delivered. A value is refused if its session is unknown or has ended. It
- *     is also refused if it does not fit the session's window or buffer, or if another value was delivered under its
- *     idempotency key and that key is still remembered
+ *     is also refused if it does not fit the session's window or buffer. A value with an idempotency key is also
+ *     refused if the learner remembers a different value under that key
  * @param malformed batches, or blocks of values, whose bytes cannot be decoded
  * @param keysForgotten idempotency keys that were forgotten before they expired, because the key table was full
  * @param repeats resend requests sent

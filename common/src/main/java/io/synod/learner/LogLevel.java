@@ -12,8 +12,8 @@ import io.synod.protocol.entry.LogEntry;
  * from a snapshot cannot tell which changes are void. Immutable.
  *
  * @param present the level of the instance that was applied last
- * @param next the level that the log has named for later instances; equal to {@code present} if the log has named no
- *     higher level
+ * @param next the level that a change of members has announced for later instances; equal to {@code present} if no
+ *     higher level was announced
  * @param start the first instance that is read at the level {@code next}
  */
 record LogLevel(int present, int next, long start) {

@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * Decides whether the acceptors can still supply the learner's next instance. If they cannot, the learner catches up
- * from another learner (a peer). The learner takes from the peer a snapshot that is ahead of the learner's position.
- * Then it takes the peer's log after that snapshot, instance by instance.
+ * from another learner (a peer). The learner first takes the peer's snapshot, if that snapshot is ahead of the
+ * learner's position. Then it takes the peer's log after that snapshot, instance by instance.
  */
 final class PeerCatchUp {
 
@@ -71,7 +71,7 @@ final class PeerCatchUp {
     /**
      * Returns whether the acceptors can no longer supply the next instance (rule S12). The learner needs both the batch
      * and a quorum of votes at one ballot. The result is true if an acceptor has trimmed the instance, and the other
-     * acceptors cannot provide what is still missing. Proposing the instance again cannot help, because the leader
+     * acceptors cannot provide the missing votes or batch. Proposing the instance again cannot help, because the leader
      * proposes nothing that an acceptor has trimmed.
      */
     private boolean isBelowTrim(long nowNanos) {
@@ -101,18 +101,19 @@ final class PeerCatchUp {
 
     /**
      * Whether an acceptor may still send its vote. The learner normally stops expecting the vote after many unanswered
-     * requests. The learner then turns to a peer, if catching up is turned on. The learner inside a client can restart
-     * at the end of the log. Any other learner has no such alternative, so it keeps waiting for an acceptor that is
-     * silent.
+     * requests. A configured learner then turns to a peer, and the learner inside a client restarts at the end of the
+     * log. But if catching up is turned off, a configured learner has no such alternative. It keeps expecting the vote
+     * for as long as the acceptor is silent.
      */
     private boolean maySendVote(int acceptor, long nowNanos) {
         return !(repair.hasAskedOften() && (hasOtherSource() || acceptors.speaks(acceptor, nowNanos)));
     }
 
     /**
-     * Whether an acceptor that has voted may still send the batch. An acceptor that is heard is always awaited, because
-     * a large batch can take long on a slow network. A silent acceptor may have died after its vote, so the learner
-     * stops expecting the batch after many unanswered requests, unless the learner has no other source.
+     * Whether an acceptor that has voted may still send the batch. As long as the learner hears from the acceptor, it
+     * keeps waiting, because a large batch can take a long time on a slow network. A silent acceptor may have died
+     * after its vote, so the learner stops expecting the batch after many unanswered requests. The exception is a
+     * configured learner with catching up turned off. It has no alternative, and keeps waiting.
      */
     private boolean maySendBatch(int acceptor, long nowNanos) {
         return !repair.hasAskedOften() || acceptors.speaks(acceptor, nowNanos) || !hasOtherSource();

@@ -73,8 +73,8 @@ final class RememberedKeys {
     /**
      * Returns the digest of an entry's key, without quotes. The log may already hold a value whose key was stored with
      * its quotes included (see {@link QuotedKey}). So if the entry's key came in quotes, this method looks for such a
-     * value. If there is one, the table remembers it from then on under the unquoted key, and marks that key as used in
-     * this instance.
+     * value. If such a value exists, the table remembers the value from then on under the unquoted key, and marks that
+     * key as used in this instance.
      */
     Digest named(Bytes key, long instance) {
         Digest bare = Digest.of(QuotedKey.bare(key));

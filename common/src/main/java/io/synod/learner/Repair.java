@@ -11,9 +11,10 @@ import java.util.List;
 /**
  * Closes gaps by asking the acceptors for missing votes and batches. The <i>head</i> is the next instance to deliver.
  * The head is <i>blocked</i> if its votes or its batch are missing, although the head or a later instance is known to
- * be decided. Most gaps close without a request, because votes and batches merely travel separately. This class
- * measures how long such gaps last, and sends a request only when the head stays blocked for longer than that. The
- * requested ranges grow while requests are answered, and shrink when they are not.
+ * be decided. Most gaps close without a request, because nothing was lost: votes and batches travel separately, and
+ * arrive at different times. This class measures how long such gaps last, and sends a request only when the head stays
+ * blocked for longer than that. The requested ranges grow while requests are answered, and shrink while requests go
+ * unanswered.
  */
 final class Repair {
 
@@ -269,9 +270,10 @@ final class Repair {
     }
 
     /**
-     * Asks the proposers to propose instances again, but none above the watermark. This is needed if all acceptors that
-     * the learner hears have voted, and still no ballot has a quorum. That happens if an acceptor is down, or if the
-     * votes are split between two ballots.
+     * Asks the proposers to propose instances again. The request covers only instances up to the watermark, which are
+     * known to be decided. It is needed if the learner has a vote from every acceptor that it hears, and still no
+     * ballot has a quorum. That happens if an acceptor is down, or if the votes are split between two ballots. After
+     * {@link #ATTEMPTS_UNTIL_REPROPOSE} attempts at repair, the learner asks even if some of those votes are missing.
      */
     private void repropose(long nowNanos, Effects effects) {
         long end = head;

@@ -133,8 +133,8 @@ final class Reports {
      * hashes too, because the other learners may not have received the hashes yet, and need them to detect that the
      * logs differ.
      *
-     * @param hashes whether to report the hashes; false if an earlier run already reported them. The other learners may
-     *     have been repaired since that run
+     * @param hashes whether to report the hashes. Pass false if the learner already stopped in an earlier run. That run
+     *     reported the hashes, and the other learners may have been repaired since then
      */
     void takeBack(boolean hashes) {
         mode = Mode.TAKING_BACK;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What the log says about one open session. */
+/** The state of one open session, as derived from the log. */
 final class Session {
 
     /**
@@ -40,7 +40,7 @@ final class Session {
     int othersUsed;
 
     /**
-     * How many entries that open a session were decided since this session's last use; counted only inside a client.
+     * How many {@code OpenSession} entries were decided since this session's last use; counted only inside a client.
      */
     int openedSince;
 

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Inside a client the table has not seen the beginning of the log, so it follows only the sessions that it was told
  * to expect. It assumes the smallest limits that a cluster may have, and gives up a session as soon as a table with
  * those limits could have dropped the session. The client's table also does not know which idempotency keys were used.
- * So when this table outputs a value that has a key, the value may be a duplicate. The output means only that the
- * session has reached the value's number.
+ * So when this table outputs a value that has a key, the value may be a duplicate. The output means only that the value
+ * and all earlier values of its session are decided.
  */
 final class SessionTable {
 
@@ -43,9 +43,9 @@ final class SessionTable {
     }
 
     /**
-     * A client renews a session so that the session keeps its place in a full table. Only an entry that opens a session
-     * can push another session out of the table. So the renewal waits until {@code sessionsMax / OPENINGS_DIVISOR} such
-     * entries have been decided since the session's last use.
+     * Determines when a client renews a session to protect it against eviction from a full table. Only an
+     * {@code OpenSession} entry can cause such an eviction. So the client does not renew for this reason until
+     * {@code sessionsMax / OPENINGS_DIVISOR} of these entries have been decided since the session's last use.
      */
     private static final int OPENINGS_DIVISOR = 8;
 
@@ -302,7 +302,10 @@ final class SessionTable {
         events.add(new SessionOpened(session.nonceHigh, session.nonceLow, session.id, session.window));
     }
 
-    /** Marks the session that an entry names as used; returns null if the session is not open, or not followed. */
+    /**
+     * Marks a session as used, because an entry names it. Returns the session, or null if the session is not open or
+     * this table does not follow it.
+     */
     private @Nullable Session use(SessionId id) {
         Session session = sessions.get(id);
         if (session != null && session.used != instance) {
@@ -317,7 +320,10 @@ final class SessionTable {
         return session;
     }
 
-    /** Takes account of other clients' blocks, of which the table inside a client got only a summary. */
+    /**
+     * Applies a summary of other clients' blocks. The table inside a client may get such a summary in place of the
+     * blocks' envelopes.
+     */
     private void passOver(LogEntry.OtherSessions others) {
         sessionsCost += bufferedCostMax(others.blocks(), others.bytes());
         indexKnown = false;
@@ -325,8 +331,9 @@ final class SessionTable {
     }
 
     /**
-     * Returns the most that buffering some blocks can cost. A block that overlaps buffered values is split into pieces.
-     * There are at most twice as many pieces as blocks, so the overhead of two pieces is added for each block.
+     * Returns an upper bound on the bytes that the given blocks can take in buffers. A block that overlaps buffered
+     * values is split into pieces. There are at most twice as many pieces as blocks, so the overhead of two pieces is
+     * added for each block.
      */
     private static long bufferedCostMax(int blocks, int bytes) {
         return bytes + 2L * blocks * SessionLimits.BUFFERED_OVERHEAD_BYTES;
@@ -427,8 +434,8 @@ final class SessionTable {
     }
 
     /**
-     * Decides whether an append succeeds, and applies it if so (rules T1 to T4). It is called when the session reaches
-     * the append's number. All values of the append share that one number.
+     * Decides whether an append succeeds, and applies it if so (rules T1 to T4). This method is called when the append
+     * is next in its session's order. All values of the append share one number in the session.
      */
     private void judge(AtomicAppend append, LogEntry.Values single, Digest key) {
         if (streams == null) {
@@ -480,7 +487,8 @@ final class SessionTable {
         if (end < values.endNumber()) {
             counters.refused += values.endNumber() - Math.max(number, end);
         }
-        // Buffering may exceed the shared limit and so end this very session, if it has waited longest.
+        // Buffering may exceed the limit that all sessions share. The session that has waited longest is then ended,
+        // and that may be this session.
         while (number < end && sessions.get(session.id) == session) {
             Session.Buffered above = session.bufferedAbove(number);
             long free = above == null ? end : Math.min(end, Math.max(number, above.values().firstNumber()));
@@ -522,8 +530,9 @@ final class SessionTable {
     /**
      * Gives up each of the client's sessions that other learners may have ended for lack of buffer space. The client
      * does not see the buffers of other sessions. But learners end only the session whose buffered values have waited
-     * longest. So the client adds up the blocks that were decided since a session began to wait. The session is safe
-     * until that sum exceeds the limit that all sessions share.
+     * longest. When they end a session, all buffered blocks were therefore decided since that session began to wait. So
+     * the client adds up the sizes of the blocks that were decided in that time. The session is safe until that sum
+     * exceeds the limit that all sessions share.
      */
     private void giveUpWaiting() {
         while (!waiting.isEmpty() && rules.exceedsBuffered(sessionsCost - waiting.first().sessionsCostThen)) {
@@ -590,9 +599,10 @@ final class SessionTable {
 
     /**
      * Asks the client to renew each session that is halfway to expiring, or halfway to being dropped from a full table.
-     * A full table drops a session only when a new session is opened. So the second case applies only if other sessions
-     * were opened since this session's last use. Without this condition, the renewals of idle sessions would trigger
-     * each other for ever.
+     * A full table drops a session only when a new session is opened. So a renewal for the second reason also requires
+     * that enough sessions were opened since this session's last use ({@link #OPENINGS_DIVISOR}). Without this
+     * condition, idle sessions would trigger each other's renewals for ever, because each renewal counts as a use and
+     * moves the other sessions closer to being dropped.
      */
     private void askRenewals() {
         for (Session session : byIdleness) {

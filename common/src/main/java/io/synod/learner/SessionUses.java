@@ -8,8 +8,9 @@ import java.util.LinkedHashMap;
 /**
  * For each session of this client, counts how many distinct other sessions were used since that session's last use. The
  * learner inside a client does not know the full session table. But a table that has room for n sessions can evict a
- * session only if n - 1 other sessions were used at least as recently, measured in instances. The order of uses within
- * one instance does not matter, because among equally idle sessions the table evicts the session with the lowest id.
+ * session only if n - 1 other sessions were used in the instance of that session's last use, or later. The order of
+ * uses within one instance does not matter, because among equally idle sessions the table evicts the session with the
+ * lowest id.
  */
 final class SessionUses {
 
@@ -31,7 +32,7 @@ final class SessionUses {
         usedInInstance = 0;
     }
 
-    /** Records that an entry which opens a session was decided. Each of this client's sessions counts that entry. */
+    /** Records a decided {@code OpenSession} entry, by incrementing the count in each of this client's sessions. */
     void opening(Collection<Session> own) {
         for (Session mine : own) {
             mine.openedSince++;

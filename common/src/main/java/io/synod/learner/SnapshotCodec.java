@@ -17,10 +17,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes a {@link LogState} in big-endian order. Until the log names a protocol level above 2, format 3 is written,
- * which earlier versions can read. After that, format 4 is written, which adds the level. From the log's first append
- * on, format 5 is written, which adds the streams. Format 2 is only read, and lacks the field "buffered since
- * instance". In the following layout, each field's size in bytes is given in parentheses:
+ * Encodes a {@link LogState} in big-endian order. The format depends on the log. Format 3, which earlier versions can
+ * read, is written until the log announces a protocol level above 2. Format 4 adds the level, and is written from then
+ * on. Format 5 adds the streams, and is written once the log contains an append. Format 2 is only read, and lacks the
+ * field "buffered since instance". In the following layout, each field's size in bytes is given in parentheses:
  *
  * <pre>
  *   format number (4)

@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The state that learners need to check the conditions of appends (rules T5, T8). It holds the consumers, and the
+ * The state against which learners check the conditions of appends (rules T5, T8). It holds the consumers, and the
  * <i>end</i> (the last value's position) of each recently written stream. Other streams are forgotten. The <i>floor</i>
  * is the highest position at which a forgotten stream may have a value. The table depends only on the log, and begins
  * with the log's first append.
  *
- * <p>Streams are identified by a hash. A collision can only fail a condition that would have held, and the client then
- * tries the append again.
+ * <p>Streams are identified by a hash. At worst, a collision makes a condition fail although it should hold. The client
+ * then tries the append again.
  */
 final class StreamTable {
 
@@ -36,7 +36,7 @@ final class StreamTable {
     private long sum;
 
     /**
-     * @param floor a position after which no forgotten stream has a value
+     * @param floor the highest position at which a forgotten stream may have a value
      * @param limits the limits of the genesis entry, so that all learners of a log remember the same number of streams
      */
     StreamTable(Place floor, SessionLimits limits, LearnerRules rules) {

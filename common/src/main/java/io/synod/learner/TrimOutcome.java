@@ -11,9 +11,9 @@ import java.util.List;
  * @param trimPoints how far each acceptor has trimmed, by acceptor id; {@link #NOT_ANSWERED_YET} for an acceptor that
  *     did not answer
  * @param held how far each configured learner's log is durable, as far as the acceptors know, by learner id
- * @param blocking the ids of the learners that block the trim, because they hold less than {@code instance} and are not
- *     excluded. The learner that holds least comes first
- * @param excluded the ids of the learners that every answering acceptor has excluded
+ * @param blocking the ids of the learners that block the trim. A learner blocks the trim if it is not excluded and its
+ *     durable log ends before {@code instance}. The learner that is furthest behind comes first
+ * @param excluded the ids of the learners that every answering acceptor has excluded, and so no longer waits for
  * @param notExcluded the learners that the request asked to exclude, but that some acceptors still wait for
  */
 public record TrimOutcome(
@@ -44,9 +44,9 @@ public record TrimOutcome(
          */
         TRIMMED,
         /**
-         * Too few learners hold the instance durably yet; a trim needs the trim quorum of learners. If this learner had
-         * already delivered the instance at the time of the request, the acceptors will trim the instance by themselves
-         * once that quorum holds it. Otherwise this learner did not ask the acceptors to trim.
+         * Too few learners hold the instance durably so far; the required number is called the trim quorum. If this
+         * learner had already delivered the instance at the time of the request, the acceptors will trim the instance
+         * by themselves once that quorum holds it. Otherwise this learner did not ask the acceptors to trim.
          */
         BLOCKED,
         /** Too few acceptors answered in time. */

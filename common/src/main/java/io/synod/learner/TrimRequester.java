@@ -15,8 +15,9 @@ import java.util.TreeSet;
 
 /**
  * Asks acceptors to trim. It asks automatically after a number of instances or bytes, and when an acceptor is nearly
- * full. It also passes on external requests, each of which gets an outcome. A request cannot cause a loss, because
- * acceptors trim only instances that the trim quorum of learners holds durably (rule S9).
+ * full. It also passes on the requests of {@link Learner#requestTrim}, and outputs a {@link TrimOutcome} for each
+ * request. A request cannot lose data, because acceptors trim an instance only when enough learners (the trim quorum)
+ * hold it durably (rule S9).
  */
 final class TrimRequester {
 
@@ -60,7 +61,10 @@ final class TrimRequester {
      */
     private long[][] durable;
 
-    /** The learners that acceptors are asked not to wait for. A learner leaves this set when it reports again. */
+    /**
+     * The learners that acceptors are asked to exclude, which means to trim without waiting for them. A learner leaves
+     * this set when it reports again.
+     */
     private final TreeSet<Integer> excluded = new TreeSet<>();
     /** For each acceptor, the learners that it does not wait for, according to its newest answer. */
     private final List<List<Integer>> excludedAt = new ArrayList<>();
@@ -117,7 +121,7 @@ final class TrimRequester {
         takeOverNanos = nowNanos + Math.max(settings.trim().takeOverNanos(), settings.leaseNanos());
     }
 
-    /** Forgets what the acceptors said, because the learner has joined another log before it delivered anything. */
+    /** Forgets the acceptors' answers, because the learner has joined another log before it delivered anything. */
     void forget() {
         Arrays.fill(asked, 0);
         Arrays.fill(trimPoints, TrimOutcome.NOT_ANSWERED_YET);

@@ -101,8 +101,8 @@ final class VoteWindow {
     }
 
     /**
-     * Sets the last instance that the membership of this window decides. Votes for later instances are not taken
-     * (rule M7).
+     * Sets the last instance that is decided by the membership whose votes this window counts. Votes for later
+     * instances are not taken (rule M7).
      */
     void endAfter(long instance) {
         end = instance;
