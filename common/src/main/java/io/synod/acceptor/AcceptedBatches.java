@@ -75,8 +75,8 @@ final class AcceptedBatches {
     }
 
     /**
-     * Records that this acceptor votes only in instances above {@code instance}. Room is counted from that instance,
-     * because the earlier instances are not stored here.
+     * Records that this acceptor votes only in instances above {@code instance}. The limit on the number of stored
+     * instances is counted from that instance, because the earlier instances are not stored here.
      */
     void beginAfter(long instance) {
         floor = instance;
@@ -149,7 +149,8 @@ final class AcceptedBatches {
 
     /**
      * Returns whether there is room for an empty batch or for a batch with a new membership. Such batches get extra
-     * room. Otherwise a cluster whose acceptors are full could not add the node that would let them trim (rule M25).
+     * room. Full acceptors may be unable to trim until a new node is added, and they must accept these batches for that
+     * node to be added (rule M25).
      */
     boolean hasRoomForChange(long instance) {
         return instance - base() <= instancesMax + (long) CHANGE_INSTANCES;

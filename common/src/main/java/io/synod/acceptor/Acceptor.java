@@ -54,8 +54,8 @@ import org.jspecify.annotations.Nullable;
 public class Acceptor implements Role {
 
     /**
-     * The byte limit for the answer to a resend request, if that answer travels over a link. A link paces what it
-     * sends, so the answer may be larger than the receiver's socket buffer.
+     * The byte limit for the answer to a resend request, if that answer travels over a link. A link paces its
+     * datagrams, so the answer may be larger than the receiver's socket buffer.
      */
     private static final int PACED_REPLY_BYTES = 1 << 20;
 
@@ -100,8 +100,9 @@ public class Acceptor implements Role {
     private AcceptorStatusChanged announced;
 
     /**
-     * @param recovered what the store remembers
-     * @param random picks the offset of the periodic beacons, so that the acceptors do not all send at the same moment
+     * @param recovered the state that was recovered from the store
+     * @param random picks the time offset of the beacons (the acceptor's periodic status messages), so that the
+     *     acceptors do not all send at the same moment
      */
     public Acceptor(AcceptorSettings settings, AcceptorRecovery recovered, RandomGenerator random) {
         this(settings, recovered, random, new AcceptorRules());
@@ -215,8 +216,9 @@ public class Acceptor implements Role {
         if (newMemberships.logId().isKnown() && newMemberships.logId().equals(formation.logId())) {
             if (stored == null || newMemberships.number() > stored.number()) {
                 stored = newMemberships;
-                // Store the memberships before the LogFormed write, by which the acceptor joins the log. If only that
-                // write survived a crash, the restarted acceptor would believe that it had helped to form the log.
+                // Store the memberships before the LogFormed write, by which the acceptor joins the log. If LogFormed
+                // survived a crash and the memberships did not, the restarted acceptor would take itself for one of the
+                // log's original members.
                 effects.writes().add(writes, new AcceptorWrite.MembershipsKnown(newMemberships));
             }
             takeOver(newMemberships, effects);
@@ -299,8 +301,9 @@ public class Acceptor implements Role {
             if (!ballot.equals(promised)) {
                 counters.promises++;
                 promise(ballot, effects);
-                // A prepare counts as a sign of a leader only once for each ballot. Otherwise a candidate that hears no
-                // answers and keeps repeating its prepare would keep the other proposers from campaigning.
+                // A prepare counts as a sign of a leader only once for each ballot. A candidate that hears no answers
+                // keeps repeating its prepare. If each repeat counted, that candidate would prevent the other proposers
+                // from campaigning.
                 leader.promised(ballot, nowNanos);
                 // Send the clock reading now. Otherwise a proposer that has just started would lead before it knows the
                 // log's time, and its first values would get no timestamp.
@@ -579,8 +582,9 @@ public class Acceptor implements Role {
     /**
      * Records whether the disk will soon be nearly full.
      *
-     * @param low if true, the acceptor trims an instance as soon as {@link AcceptorSettings#trimMin} learners hold it
-     *     and a learner has asked for the trim. This lasts until the method is called with false
+     * @param low if true, the smaller trim quorum applies until this method is called with false. The acceptor then
+     *     trims an instance once a learner has asked for the trim and {@link AcceptorSettings#trimMin} learners hold
+     *     the instance
      */
     public void diskLow(boolean low) {
         accepted.diskLow(low);

@@ -40,8 +40,9 @@ class AcceptorRules {
 
     /**
      * Returns an acceptor's initial trim point: the last instance that the acceptor's log took over from a former log.
-     * The trim point is not raised to just below {@code first}, because learners may still lack the instances that were
-     * decided before this acceptor joined (rule M8).
+     * The trim point is not raised to just below {@code first}, although the acceptor never votes below that instance
+     * (rule M8). A trim point tells other nodes that learners hold the trimmed instances, but learners may still lack
+     * the instances that were decided before this acceptor joined.
      *
      * @param takenOver the last instance that was taken over, 0 for none
      * @param first the first instance that the acceptor votes in
@@ -88,7 +89,7 @@ class AcceptorRules {
      * before it is trimmed. The acceptor does not wait for silent learners, because the next change of members cannot
      * begin until this trim is done. The result is never below the smaller trim quorum {@code min} (rules S9, M22).
      *
-     * @param heard how many learners were heard within the duration of a registration's lease
+     * @param heard how many learners were heard recently, that is, within {@link AcceptorSettings#leaseNanos}
      */
     int trimQuorumAfterChange(int quorum, int min, int heard) {
         return Math.max(min, Math.min(quorum, heard));
@@ -111,8 +112,9 @@ class AcceptorRules {
     }
 
     /**
-     * Returns whether an acceptor answers read questions. An acceptor that does not vote must not answer, because it
-     * may have lost what it accepted (rule M13).
+     * Returns whether an acceptor answers read questions, with which a learner finds out which instance a linearizable
+     * read must wait for. Only a voting acceptor may answer, because any other acceptor may have lost batches that it
+     * had accepted (rule M13).
      */
     boolean answersReads(AcceptorBeacon.Status status) {
         return status == AcceptorBeacon.Status.VOTING;

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param storedInstancesMax how many instances above the trim point the acceptor accepts
  * @param storedBytesMax how many bytes the acceptor stores before it refuses new instances
  * @param cachedBytesMax how many bytes of the newest batches stay in memory if a store has them too
- * @param continuation what a newly formed log takes over from a former log; null for nothing
+ * @param continuation describes the former log that a newly formed log continues; null if there is no former log
  * @param formingLevel the protocol level that a new log is formed with
  */
 public record AcceptorSettings(
@@ -140,7 +140,7 @@ public record AcceptorSettings(
                 storedBytesMax, bytes, continuation, formingLevel);
     }
 
-    /** Sets what a newly formed log takes over from a former log; null for nothing. */
+    /** Sets the former log that a newly formed log continues; null if there is no former log. */
     public AcceptorSettings withContinuation(@Nullable Continuation former) {
         return new AcceptorSettings(id, layout, quorums, trimQuorum, trimMin, heartbeatIntervalNanos, leaseNanos,
                 clientsMax, datagramBytesMax, promisePagesMax, resendInstancesMax, replyBytesMax, storedInstancesMax,

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param leaderSilentMicros for how long that leader has been silent; {@link Long#MAX_VALUE} if no leader was heard
  * @param watermark the instance up to which it knows all instances to be decided
  * @param trimPoint its trim point
- * @param trimAsked the highest instance that a learner has asked to trim
+ * @param trimAsked the highest trim point that a learner has requested
  * @param trimExcluded the ids of learners that it does not wait for when it trims, by rising id
  * @param leftOut the ids of learners that lack trimmed instances and must take them from another learner, by rising id
  * @param held the instance up to which each configured learner has reported its log to be durable, by learner id

@@ -48,9 +48,9 @@ final class LearnerReports {
     }
 
     /**
-     * Records a learner's report. A report with a new storage id replaces all that the learner reported under its old
-     * storage id. While a learner runs, the generation of its storage id only rises. So if the same incarnation reports
-     * a lower generation, that report has arrived late and is ignored.
+     * Records a learner's report. A report with a new storage id replaces all reports that the learner made under its
+     * old storage id. A storage id contains a counter, the generation, which never falls while the learner runs. So if
+     * the same incarnation reports a lower generation, that report has arrived late and is ignored.
      */
     void report(int learner, long incarnation, StorageId storageId, long durableThrough) {
         if (incarnations[learner] == incarnation && storageId.generation() < storageIds[learner].generation()) {
@@ -65,7 +65,7 @@ final class LearnerReports {
 
     /**
      * Records a learner's present incarnation. A report from another incarnation no longer counts, because the learner
-     * may have lost its log in the restart. Its next report will say what it holds.
+     * may have lost its log in the restart. The learner's next report will say how much of the log it still holds.
      */
     void onIncarnation(int learner, long incarnation) {
         if (incarnations[learner] != incarnation) {
@@ -137,7 +137,7 @@ final class LearnerReports {
         asked = Math.max(asked, instance);
     }
 
-    /** The highest instance that a learner has asked to trim. */
+    /** The highest trim point that a learner has requested. */
     long asked() {
         return asked;
     }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether an acceptor votes (rule S10). A log is formed once, by all acceptors together, and each acceptor
- * notes the storage ids of the others. If an acceptor loses its store, another acceptor still has the old storage id,
- * and reveals the loss by replying with that id.
+ * notes (durably records) the storage ids of the others. A storage id identifies a store, so an acceptor that loses its
+ * store comes back with a new id. The other acceptors still reply with the old id, and the mismatch reveals the loss.
  *
  * <table>
  * <caption>Status</caption>
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>FORMING</td><td>VOTING</td><td>every other acceptor has noted this acceptor's storage id and would form the
  *     same log. A reply counts only if it carries the storage id that this acceptor noted for the sender</td></tr>
  * <tr><td>FORMING</td><td>OUT</td><td>another acceptor knows this acceptor by a different storage id, or names a
- *     different log</td></tr>
+ *     different log, or a learner has delivered instances of a different log</td></tr>
  * <tr><td>VOTING</td><td>OUT</td><td>a majority of the learners have delivered instances of another log, and no
  *     learner is known to have delivered instances of this log</td></tr>
  * <tr><td>VOTING</td><td>OUT</td><td>neither of the newest two memberships includes the acceptor's store</td></tr>
@@ -93,7 +93,7 @@ final class LogFormation {
     private @Nullable Memberships told;
 
     /**
-     * @param continuation what a newly formed log takes over from a former log; null for nothing
+     * @param continuation describes the former log that a newly formed log continues; null if there is no former log
      */
     LogFormation(int id, AcceptorRules rules, Membership configured, @Nullable Continuation continuation,
             AcceptorRecovery recovered) {
@@ -121,8 +121,9 @@ final class LogFormation {
         peers[id].noted = own;
         LogId remembered = recovered.logId();
         if (continuation != null && continuation.ends(remembered)) {
-            // This happens when a destroyed acceptor is restored from a copy. The acceptor names no log. Otherwise
-            // learners would believe that the other acceptors belong to the ended log too.
+            // This happens when a destroyed acceptor is restored from a copy. Leave the log id unknown. If this
+            // acceptor announced the id of the ended log, learners would believe that the other acceptors belong to the
+            // ended log too.
             storageFailed = true;
             stayOut("its store is of log " + remembered + ", which ended at instance " + continuation.lastOf(remembered)
                     + ": another log continues it");
@@ -203,8 +204,9 @@ final class LogFormation {
     /**
      * Records that a configured learner has delivered instances of a log, which need not be this acceptor's log. If
      * only a minority of the learners name another log, those learners have the wrong stores and must refuse to run. If
-     * a majority name another log, then all acceptors lost that log and formed a new log afterwards. This acceptor then
-     * stops voting, unless a learner is known to have delivered instances of the acceptor's own log.
+     * a majority name another log, the acceptors must all have lost their stores of that log and then formed a new log.
+     * In that case this acceptor stops voting, unless a learner is known to have delivered instances of the acceptor's
+     * own log.
      */
     void onDelivered(int learnerId, LogId log) {
         if (continuation != null && continuation.ends(log)) {
@@ -362,7 +364,7 @@ final class LogFormation {
     }
 
     /**
-     * Whether the acceptor does not vote now, but a change of members may admit its store. That is the case if the
+     * Whether this is a non-voting acceptor whose store may be admitted by a change of members. That is the case if the
      * acceptor has lost its former store and nothing else is wrong.
      */
     private boolean isReplaceable() {

@@ -43,7 +43,10 @@ final class Registrations {
      */
     private record Recipient(NodeId node, boolean batches, boolean envelopes, List<SessionId> sessions) {
 
-        /** Returns whether the outcome of a value in the batch may wait until this recipient has the vote. */
+        /**
+         * Returns whether this recipient needs the vote at once. That is the case if holding the vote back could delay
+         * a client that is waiting for the outcome of an entry in the batch.
+         */
         boolean awaits(BatchOutline batch) {
             if (node.type() == NodeType.CLIENT) {
                 return sessions.isEmpty() || batch.concerns(sessions);

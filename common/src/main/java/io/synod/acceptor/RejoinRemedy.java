@@ -2,7 +2,10 @@ package io.synod.acceptor;
 
 /** What an operator must do so that an acceptor votes again. */
 public enum RejoinRemedy {
-    /** Nothing: the acceptor votes, or will vote by itself. */
+    /**
+     * None of these remedies applies. Usually the acceptor votes, or will vote without help. This value is also used if
+     * the acceptor was removed, or if it stopped voting because most learners belong to another log.
+     */
     NONE,
     /** Tell the acceptor to rejoin. */
     REJOIN,

@@ -66,8 +66,8 @@ final class Trimming {
         if (formation.status() != Status.VOTING) {
             counters.notVoting++;
             if (report.storageId().isKnown()) {
-                // Only a voting acceptor may use the reported position. The storage id is recorded anyway, so that an
-                // older report is not believed later.
+                // Only a voting acceptor may use the reported position. The storage id is recorded anyway, so that a
+                // delayed report with an older storage id can be recognized and ignored.
                 reports.report(from.id(), from.incarnation(), report.storageId(), 0);
             }
         } else if (!report.logId().equals(formation.logId()) || !report.storageId().isKnown()) {
@@ -141,7 +141,7 @@ final class Trimming {
         reports.onIncarnation(learner, incarnation);
     }
 
-    /** The highest instance that a learner has asked to trim. */
+    /** The highest trim point that a learner has requested. */
     long asked() {
         return reports.asked();
     }

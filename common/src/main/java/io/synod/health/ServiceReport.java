@@ -26,9 +26,9 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
 
     /** Whether a service's process runs, as far as the program that collects the reports can see. */
     public enum Presence {
-        /** The launcher has started the process, and it runs. */
+        /** The command line manages the process, and the process runs. */
         RUNNING,
-        /** The launcher manages the process, but the process does not run. */
+        /** The command line manages the process, but the process does not run. */
         DOWN,
         /** The process cannot be seen, because the service can be reached only over HTTP. */
         UNSEEN
@@ -36,7 +36,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
 
     /**
      * A consumer counts as late if this many values are waiting for it. It is also late if the waiting values take up
-     * {@link #CONSUMER_PERCENT_MAX} percent of the log that the learner may retain.
+     * {@link #CONSUMER_PERCENT_MAX} percent of the learner's retention limit.
      */
     private static final long CONSUMER_VALUES_MAX = 100_000;
 
@@ -186,14 +186,14 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return isOutAt("NONE");
     }
 
-    /** Returns whether the acceptor has lost its store and has not finished rejoining. */
+    /** Returns whether the acceptor's store was lost or is unusable, and the acceptor has not rejoined yet. */
     public boolean hasLostData() {
         return status().equals("REJOINING") || isOutAt("ASKING");
     }
 
     /**
-     * Returns whether the acceptor has the status OUT, and either names a remedy that an operator can apply or is at
-     * the given stage of a rejoin.
+     * Returns whether the acceptor has the status OUT and meets at least one of two conditions: it reports a remedy
+     * that an operator can apply, or it is at the given stage of a rejoin.
      */
     private boolean isOutAt(String stage) {
         return status().equals("OUT") && (!view.text(ACCEPTOR + "rejoin/remedy").equals("NONE")
@@ -264,9 +264,9 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
     }
 
     /**
-     * Describes a late consumer. A consumer is late if it is far behind, or if its position is no longer in the log
-     * that this learner retains, or will soon drop out of that log. The result is a sentence without its full stop;
-     * empty if there is no such consumer.
+     * Describes the first late consumer. A consumer is late if it is far behind. It is also late if this learner's
+     * retention has dropped the values at the consumer's position, or will drop them soon. The result is a sentence
+     * without its full stop; empty if no consumer is late.
      */
     String lateConsumer() {
         for (int i = 0; !view.text("/log/consumers/" + i + "/name").isEmpty(); i++) {

@@ -66,8 +66,8 @@ public final class Survey<V> {
      * @param wait how long a service may be silent; the whole survey takes at most three times as long
      * @param bytesMax the size limit of an answer, in bytes
      * @param parser parses JSON, and throws an unchecked exception for any other input
-     * @param threadFactory makes a thread for each service that is asked. A call that is given up ends at once only on
-     *     a virtual thread, so a process that runs for long needs virtual threads
+     * @param threadFactory makes a thread for each service that is asked. A long-running process should supply virtual
+     *     threads. A cancelled HTTP call ends at once on a virtual thread, but keeps a platform thread blocked
      */
     public Survey(ServiceCalls calls, String tokenSetting, Duration wait, int bytesMax, Function<byte[], V> parser,
             ThreadFactory threadFactory) {

@@ -4,19 +4,23 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Keeps a leader's batches apart while many clients submit. For each instance, every acceptor sends a vote to every
- * client. If each client's values got an instance of their own, the number of votes would grow with the square of the
- * number of clients. So the time between two batches grows with the number of clients.
+ * Enforces a minimum interval between a leader's batches while many clients are submitting values. For each instance,
+ * every acceptor sends a vote to every client. If each client's values got an instance of their own, the number of
+ * votes would grow with the square of the number of clients. So the interval grows with the number of clients, and each
+ * batch collects the values of more clients.
  */
 final class BatchSpacing {
 
     /** With up to this many clients, votes are so few that no batch waits. */
     static final int CLIENTS_FREE = 16;
-    /** The longest time between two batches. A client with a link repeats its values only after 50 ms. */
+    /**
+     * The upper limit of the interval between two batches. The limit is well below 50 ms, which is the shortest time
+     * after which a client resends its values over a link.
+     */
     static final long INTERVAL_NANOS_MAX = 20_000_000;
     /**
-     * Clients are counted in periods of this length. A period is short, so that clients that seldom submit do not slow
-     * down a busy client.
+     * The clients that submit are counted in periods of this length. The period is short, so a client that seldom
+     * submits soon drops out of the count, and does not lengthen the interval for a busy client.
      */
     static final long PERIOD_NANOS = 200_000_000;
     private static final int CLIENTS_MAX = 4_096;
@@ -31,7 +35,7 @@ final class BatchSpacing {
         this.nanosPerClient = Math.min(nanosPerClient, INTERVAL_NANOS_MAX);
     }
 
-    /** Records that a client has submitted. The client is named by its incarnation. */
+    /** Records that a client has submitted. The client is identified by its incarnation. */
     void onSubmit(long client, long nowNanos) {
         long present = Math.floorDiv(nowNanos, PERIOD_NANOS);
         if (present != period) {
@@ -45,8 +49,9 @@ final class BatchSpacing {
     }
 
     /**
-     * Returns how long after the previous batch the leader may propose a batch that is not full. A batch need not wait
-     * once it has as many entries as there are clients, because it then costs each acceptor only one vote for each entry.
+     * Returns the minimum interval between the previous batch and a batch that is not full. The interval is 0 once
+     * there are at least as many waiting entries as clients. Each acceptor sends one vote per client for the batch,
+     * which is then at most one vote per entry.
      */
     long intervalNanos(int entriesWaiting) {
         int count = Math.max(clientsBefore, clients.size());

@@ -1,9 +1,10 @@
 package io.synod.proposer;
 
 /**
- * Limits how many bytes may be undecided, by additive increase and multiplicative decrease. The window grows by the
- * size of one batch each time a full window of bytes is decided, but only while proposals have to wait for room in the
- * window. When an accept must be repeated, the window shrinks by a third, at most once in a round trip.
+ * Limits the total size of the undecided batches. The limit (the window) adapts by additive increase and multiplicative
+ * decrease. The window grows by the size of one batch each time a full window of bytes is decided, but only while
+ * proposals have to wait for room in the window. When an accept must be repeated, the window shrinks by a third, at
+ * most once in a round trip.
  */
 final class CongestionWindow {
 

@@ -11,8 +11,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a proposer campaigns for leadership and when it steps down. This class uses the beacons of acceptors and
- * the heartbeats of leaders. These are only hints, and safety does not depend on them.
+ * Decides when a proposer campaigns for leadership and when it steps down. This class uses the beacons (periodic status
+ * messages) of acceptors and the heartbeats of leaders. These messages are only hints, and safety does not depend on
+ * them.
  *
  * <p>Once a phase-1 quorum of voting acceptors has heard no leader for one leader timeout, a proposer waits for a
  * random time and then campaigns. If an acceptor's promise rises during that wait, another proposer is campaigning, and
@@ -253,7 +254,8 @@ final class Election {
     }
 
     /**
-     * Returns, as a bit set, the acceptors that do not vote in this log or sent no beacon within the leader timeout.
+     * Returns the unavailable acceptors, as a bit set. An acceptor is unavailable if it does not vote in this log, or
+     * if it has sent no beacon within the leader timeout.
      */
     int awayBits(long nowNanos) {
         int bits = 0;

@@ -8,9 +8,9 @@ import io.synod.protocol.message.Repropose;
 import io.synod.role.Effects;
 
 /**
- * Helps learners that cannot see a decision that was made before the last change of members. This class proposes the
- * decided instance again, to the acceptors of the previous membership. This is needed until all instances of that
- * membership are trimmed.
+ * Handles reproposals for the instances that were decided before the last change of members. A learner asks for a
+ * reproposal when it cannot collect a quorum of votes for such an instance (see {@link Reproposals}). The proposal goes
+ * to the acceptors of the previous membership. This class is needed until all instances of that membership are trimmed.
  */
 final class FormerMembers {
 
@@ -58,8 +58,9 @@ final class FormerMembers {
         if (page.trimPoint() > trimmed) {
             trimmed = page.trimPoint();
             if (!isMember) {
-                // The reproposal in progress does not know this trim point, so it must end (rule S4). A learner that
-                // still lacks instances will ask again.
+                // The reproposal in progress gets only the pages of members, so it would miss this trim point and could
+                // propose in a trimmed instance. It must therefore end (rule S4). A learner that still lacks instances
+                // will ask again.
                 reproposals.end();
             }
         }

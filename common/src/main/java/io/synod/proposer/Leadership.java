@@ -47,15 +47,16 @@ final class Leadership {
 
     private long fillThrough;
     /**
-     * The last instance that the leader fills with a no-op before it proposes any waiting value. The no-ops let new
-     * members take over soon. Values could block the change: an acceptor whose store is full accepts no-ops but refuses
-     * values, and it may be unable to trim until the new members have taken over (rule M25).
+     * The last instance that the leader fills with a no-op before it proposes any waiting value. A new membership takes
+     * effect a fixed number of instances after it is decided, and the no-ops use up those instances quickly. Values
+     * could block the change: an acceptor whose store is full accepts no-ops but refuses values, and it may be unable
+     * to trim until the new members have taken over (rule M25).
      */
     private long fillFirst;
     private long announcedWatermark;
     private long heartbeatNanos = Time.NEVER;
     private long proposedNanos = Time.NEVER;
-    /** When the batch that waits for the values of further clients is due. */
+    /** The time at which to propose a batch that is being held back to collect values from more clients. */
     private long batchDueNanos = Time.NO_DEADLINE;
     private long valuesProposed;
     /** The memberships that were proposed and are not known to be decided, by instance. */
@@ -80,7 +81,7 @@ final class Leadership {
         this.heartbeatTo = heartbeatNodes(nodes);
     }
 
-    /** Returns the first batch of a log, which holds the genesis entry. */
+    /** Returns the first batch of a log, which holds the genesis entry with the log's limits on sessions. */
     private Bytes genesis() {
         EntryWriter writer = new EntryWriter(64).genesis(new LogEntry.Genesis(settings.sessionLimits()));
         return (level >= Levels.LINKS ? writer.levelMark() : writer).take();
@@ -186,8 +187,8 @@ final class Leadership {
     }
 
     /**
-     * Returns the object that repeats proposals in the instances that the previous membership decided. Returns null if
-     * there is no previous membership, or if the newest membership is not in effect yet.
+     * Returns the object that handles reproposals for the instances of the previous membership. Returns null if there
+     * is no previous membership, or if the newest membership is not in effect yet.
      */
     @Nullable
     FormerMembers former() {
@@ -257,9 +258,10 @@ final class Leadership {
     }
 
     /**
-     * Returns when the next heartbeat is due. The heartbeat comes sooner than usual if no proposal is in flight and no
-     * heartbeat has announced the latest decision yet. Under a steady load the votes for the next instance show learners
-     * what they have missed, so the early heartbeat waits until proposals have paused.
+     * Returns when the next heartbeat is due. The heartbeat is sent early if no proposal is in flight and the latest
+     * decision has not been announced yet, so that a learner that missed this decision finds out soon. The early
+     * heartbeat is sent only after a short pause in the proposals. Under a steady load it is unnecessary, because a
+     * learner notices a gap when the votes for the next instance arrive.
      */
     private long nextHeartbeatNanos(long watermark) {
         if (heartbeatNanos == Time.NEVER) {

@@ -13,15 +13,18 @@ import java.util.Arrays;
  */
 final class LogClock {
 
-    /** The log's time stays unknown until the acceptors' clocks agree within this many milliseconds. */
+    /**
+     * The readings give a lower and an upper bound for the median of the acceptors' clocks. The log's time stays
+     * unknown until the two bounds are at most this many milliseconds apart.
+     */
     private static final long AGREEMENT_MILLIS = 1_000;
 
     /** For how long an acceptor's clock reading stays valid. */
     private static final long READING_NANOS = 2_000_000_000L;
 
     /**
-     * For this long after taking a reading from an acceptor, the proposer ignores any reading that shows this
-     * acceptor's clock to be further behind. A delay in the network can make a correct clock seem to be behind.
+     * How long an acceptor's measured clock offset is kept before a lower offset may replace it. A higher offset
+     * replaces it at once. Higher offsets are preferred because network delay makes a correct clock seem to be behind.
      */
     private static final long HIGHEST_NANOS = 500_000_000L;
 
@@ -76,8 +79,8 @@ final class LogClock {
     }
 
     /**
-     * Returns the log's time in milliseconds since 1970; {@link LogEntry.Timestamp#NONE} until the clocks of a majority
-     * of the acceptors have agreed.
+     * Returns the log's time in milliseconds since 1970; {@link LogEntry.Timestamp#NONE} until the readings of a
+     * majority of the acceptors have determined the time to within {@link #AGREEMENT_MILLIS}.
      */
     long millis(long nowNanos) {
         return isKnown ? Math.max(1, ownOffsetMillis + Math.floorDiv(nowNanos, NANOS_A_MILLI))

@@ -12,8 +12,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks, before a membership is proposed, that its nodes are running, so that the cluster keeps working after the
- * change (rules M9, M22).
+ * Checks that the nodes of a new membership are running. The leader makes these checks before it proposes the
+ * membership, so that the cluster keeps working after the change (rules M9, M22).
  */
 final class MemberChecks {
 

@@ -153,7 +153,7 @@ final class MembershipChanges {
     /**
      * Refuses a change while an acceptor is in the middle of a rejoin that an earlier version of Synod began. Earlier
      * versions use a different protocol for a rejoin, in which the acceptor gets a storage id with a generation above
-     * 1. After a change of members, a leader that runs such a version would complete the rejoin among the wrong
+     * 1. After a change of members, a leader that runs an earlier version would complete the rejoin among the wrong
      * members, and so fork the log.
      */
     private void requireNoEarlierRejoin(Member acceptor) throws MembershipChange.RefusedException {

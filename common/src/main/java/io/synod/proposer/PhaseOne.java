@@ -250,8 +250,8 @@ final class PhaseOne {
     }
 
     /**
-     * Of the storage ids that pages have named for an acceptor, returns the id with the highest generation;
-     * {@link StorageId#UNKNOWN} if no page has named one.
+     * Returns an acceptor's newest storage id, which is the id with the highest generation in any page so far. Returns
+     * {@link StorageId#UNKNOWN} if no page has named a storage id for that acceptor.
      */
     StorageId latestStoreOf(int acceptor) {
         StorageId latest = StorageId.UNKNOWN;

@@ -16,8 +16,8 @@ import java.util.List;
  * {@code tail <= base <= next}. The instances from {@code base} to {@code next} are in flight, though some of them may
  * be decided out of order. The instances from {@code tail} to {@code base} are stragglers: they are decided, but some
  * acceptor has not accepted them. Stragglers are kept while there is room. Their accepts are repeated a few times, so
- * that more than a bare quorum stores each batch. This class counts votes and bounds what is in flight.
- * {@link Retransmission} sends and repeats the accepts.
+ * that more than a bare quorum stores each batch. This class counts votes and limits the number and the total size of
+ * the proposals in flight. {@link Retransmission} sends and repeats the accepts.
  */
 final class Pipeline {
 
@@ -67,7 +67,7 @@ final class Pipeline {
     }
 
     /**
-     * Returns how many bytes a batch of several values may have now. The size follows from the fastest link to an
+     * Returns how many bytes a batch of several values may have now. The size is determined by the fastest link to an
      * acceptor, so an acceptor that is down does not make batches smaller.
      */
     int batchBytes() {
@@ -224,8 +224,8 @@ final class Pipeline {
     }
 
     /**
-     * Advances the ring's base past the decided instances. Then frees the oldest slots for which the leader no longer
-     * waits for any acceptor's answer.
+     * Advances the ring's base past the decided instances. Then frees slots from the tail, and stops at the first slot
+     * that is undecided or still awaits an acceptor's answer.
      */
     private void settle() {
         slots.raiseBase();

@@ -53,11 +53,13 @@ import org.jspecify.annotations.Nullable;
  *     another log, or is not heard by a quorum</td></tr>
  * </table>
  *
- * No other transition is legal. A leader first proposes again, in order, the batches that phase 1 reported, and then
- * proposes the values that clients submit. When it steps down, it forgets the proposals in flight, which may or may not
- * be chosen. Only the clients know which values are still undelivered, and they send those values again. As soon as the
- * former leader knows its successor, it forwards a bounded part of its queue to the successor, and expects no answer.
- * If the former leader is elected again instead, it proposes the queued values itself.
+ * A candidate or leader also becomes a follower when a new membership takes effect. A leader that is still a member
+ * then campaigns again at once. No other transition is legal. A new leader first proposes again, in order, the batches
+ * that phase 1 reported, and then proposes the values that clients submit. When it steps down, it forgets the proposals
+ * in flight, which may or may not be chosen. Only the clients know which values are still undelivered, and they send
+ * those values again. As soon as the former leader knows its successor, it forwards a bounded part of its queue to the
+ * successor, and expects no answer. If the former leader is elected again instead, it proposes the queued values
+ * itself.
  *
  * <p>A proposer that stops sends no message. Another proposer takes over when the acceptors notice the silence.
  */
@@ -514,8 +516,9 @@ public class Proposer implements Role {
      * which it is decided.
      *
      * @param distance {@link Memberships#ALPHA}, or less in tests
-     * @return the number of the proposed membership. Another change may be decided under that number instead. Once
-     *     {@link #members} shows this number or a higher number, the caller can tell which change was decided
+     * @return the number of the proposed membership. A competing change may be decided instead, and would then get the
+     *     same number. Once {@link #members} shows this number or a higher number, the caller can tell which change was
+     *     decided
      * @throws MembershipChange.RefusedException if the change cannot be proposed now; the members then stay as they
      *     are. The call probes the nodes that the change needs, so after a temporary refusal the caller should try
      *     again a round trip later

@@ -77,8 +77,9 @@ class ProposerRules {
 
     /**
      * Returns how many acceptors must have trimmed all instances that the former members decided. Until that many have
-     * trimmed, the former members must keep running and no other change may be made. The number is so large that every
-     * phase-1 quorum contains an acceptor that has trimmed, so every later leader learns of the trim (rules M9, M10).
+     * trimmed, the former members must keep running and no other change may be made. The number is just large enough
+     * for every phase-1 quorum to contain an acceptor that has trimmed. So every later leader learns of the trim
+     * (rules M9, M10).
      */
     int trimmedBeforeChange(Quorums quorums) {
         return quorums.acceptors() - quorums.phase1() + 1;

@@ -81,8 +81,9 @@ public record ProposerSettings(
      *     Links allow {@linkplain io.synod.role.Links#batchBytes larger batches}. A value above this limit gets a batch
      *     of its own
      * @param valuesMax the most values in an instance, 1 or more; an entry without values counts as one value
-     * @param intervalNanosPerClient how much each client beyond 16 adds to the time between two batches that are not
-     *     full; 0 if such batches never wait for other clients
+     * @param intervalNanosPerClient how much each client after the first 16 adds to the minimum interval between
+     *     batches. Only a batch that is not full waits for that interval; with 0, no batch waits for the values of
+     *     other clients
      */
     public record Batching(int valueBytesMax, int batchBytesMax, int valuesMax, long intervalNanosPerClient) {
 
@@ -191,7 +192,7 @@ public record ProposerSettings(
      * @param rejoinDistance an acceptor's rejoin takes effect this many instances after the instance that decides it;
      *     {@link Memberships#ALPHA}, or less in tests
      * @param learnersMin when a change removes or moves a learner, this many learners of the new membership must hold
-     *     everything that acceptors have trimmed; 1 or more
+     *     all instances that acceptors have trimmed; 1 or more
      */
     public record Changes(int rejoinDistance, int learnersMin) {
 

@@ -13,11 +13,12 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes decided instances again for a learner that cannot see their decision. A learner cannot see a decision when
- * the acceptors can no longer show a phase-2 quorum of votes at one ballot. The leader runs phase 1 for these instances
- * at its present ballot, which is allowed because a promise covers all instances. It then proposes the reported values,
- * one bounded range at a time. An instance is done when a phase-2 quorum has accepted it at this ballot, because every
- * learner can then see the decision. A learner repeats its request until it has seen the decisions.
+ * Proposes decided instances again for a learner that cannot see their decision. To see a decision, a learner needs a
+ * phase-2 quorum of votes at one ballot, and the acceptors may no longer be able to supply those votes. The leader runs
+ * phase 1 for these instances at its present ballot, which is allowed because a promise covers all instances. It then
+ * proposes the reported values, one bounded range at a time. An instance is done when a phase-2 quorum has accepted it
+ * at this ballot, because every learner can then see the decision. A learner repeats its request until it has seen the
+ * decisions.
  *
  * <p>The leader may already have proposed in an instance at its present ballot. In such an instance, it proposes a
  * reported value only if the value was accepted at that same ballot. A page that reports another ballot may have been

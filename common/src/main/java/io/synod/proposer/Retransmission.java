@@ -40,8 +40,9 @@ final class Retransmission {
     private final long[] cursors;
 
     /**
-     * By acceptor: the stamp of the latest accept that the acceptor answered without needing a repeat. A stamp is the
-     * sequence number of a send. {@link #answeredInstances} holds the instance of that accept.
+     * By acceptor: the stamp of the latest accept that the acceptor answered without needing a repeat. A stamp is a
+     * sequence number that rises each time an accept is sent or repeated. {@link #answeredInstances} holds the instance
+     * of the answered accept.
      */
     private final long[] answeredStamps;
 
@@ -86,8 +87,8 @@ final class Retransmission {
     }
 
     /**
-     * Sets the acceptors that vote in this log. Nothing is sent to other acceptors, because an accept does not name its
-     * log.
+     * Sets the acceptors that vote in this log. Nothing is sent to other acceptors. An accept does not name its log, so
+     * an acceptor of another log would mistake it for a proposal in that log.
      */
     void setMembers(int acceptorBits, long nowNanos) {
         int changed = members ^ acceptorBits;
@@ -132,8 +133,9 @@ final class Retransmission {
                 gapSuspects |= 1 << acceptor;
             }
         } else if (links.areUsed()) {
-            // A link seldom loses a message, so assume that the vote answers the first copy of the accept. Without this
-            // sample, the timeout would never grow if the acceptor's disk sync takes longer than the timeout.
+            // A link seldom loses a message, so assume that the vote answers the first copy of the accept. This sample
+            // is needed if the acceptor's disk sync takes longer than the timeout. Every accept is then repeated, so
+            // there would be no other samples, and the timeout would never grow.
             timers[acceptor].onSample(Math.min(nowNanos - slot.firstSentNanos, retryNanosMax));
         }
         timers[acceptor].onAnswer(nowNanos);

@@ -67,7 +67,10 @@ final class RetransmissionTimer {
         dueNanos = nowNanos + rtoNanos();
     }
 
-    /** Postpones the next repeat, because the acceptor has no room or its link still carries the accept. */
+    /**
+     * Postpones the next repeat, because the acceptor has no room or the link to that acceptor is still delivering the
+     * accept.
+     */
     void postponeTo(long deadlineNanos) {
         dueNanos = deadlineNanos;
     }

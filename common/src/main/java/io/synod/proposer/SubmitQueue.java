@@ -27,8 +27,8 @@ final class SubmitQueue {
 
     /**
      * The most bytes of entries in a batch that must also hold a timestamp. As a safety margin, the limit also leaves
-     * room for the header of a block of values. The batch would then fit even if only the block's body were measured
-     * when the block is cut.
+     * room for the header of a block of values. So a block that is cut to this limit still fits into the batch, even if
+     * the cut counts only the block's body and not its header.
      */
     private static final int STAMPED_BYTES_MAX =
             ProtocolLimits.BATCH_BYTES_MAX - LogEntry.Timestamp.BYTES - EntryWriter.VALUES_OVERHEAD_BYTES;
@@ -293,7 +293,10 @@ final class SubmitQueue {
         return part;
     }
 
-    /** Returns how long after the previous batch the queued entries may be proposed, if they do not fill a batch. */
+    /**
+     * Returns the minimum interval between the previous batch and the next batch. The interval applies only if the
+     * queued entries do not fill a batch.
+     */
     long intervalNanos() {
         return spacing.intervalNanos(queue.size());
     }

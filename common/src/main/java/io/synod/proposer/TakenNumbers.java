@@ -9,15 +9,16 @@ import java.util.Map;
  * client repeats such a value too early, the leader need not propose it twice. The memory can be bounded, because
  * forgetting is harmless: a forgotten value may be proposed twice, and learners deliver it once.
  *
- * <p>Each value must in fact be forgotten after a while. A value may be decided before an earlier value of its session.
- * Learners then drop the later value if they have no room to buffer it (rule S8). The dropped value is delivered only
- * if the leader proposes the client's repeat.
+ * <p>Forgetting is also necessary, for the following reason. A value may be decided before an earlier value of its
+ * session. Learners then drop the later value if they have no room to buffer it (rule S8). The dropped value is
+ * delivered only if the leader proposes it again when the client resends it. So the leader must eventually forget that
+ * it has queued the value.
  */
 final class TakenNumbers {
 
     /**
-     * A value's number is remembered at least this long, and at most twice as long. For comparison, a client waits at
-     * most a second before it sends a value again.
+     * A value's number is remembered at least this long, and less than three times as long. For comparison, a client
+     * waits at most a second before it sends a value again.
      */
     static final long REMEMBERED_NANOS = 2_000_000_000L;
 

@@ -48,23 +48,24 @@ public enum Durability {
     /** Returns when a message may leave, by its type. */
     public static Durability of(Message message) {
         return switch (message) {
-            // These messages state what an acceptor promised, accepted or trimmed, which storage id it noted, or what a
-            // learner has stored. Receivers rely on that state permanently, so it must survive a crash of the sender.
-            // Such a message waits even if it caused no write itself.
+            // These messages report stored state: an acceptor's promise, votes and trim point, the storage ids that the
+            // acceptor has recorded, or how much of the log a learner holds. Receivers rely on that state permanently,
+            // so it must survive a crash of the sender. Such a message waits even if it caused no write itself.
             case PromisePage unused -> AFTER_COMMIT;
             case Accepted unused -> AFTER_COMMIT;
             case FormReply unused -> AFTER_COMMIT;
             case Trimmed unused -> AFTER_COMMIT;
             case TrimState unused -> AFTER_COMMIT;
             case Report unused -> AFTER_COMMIT;
-            // Other acceptors rely on the storage id in a Form, and a registration states what the learner has
-            // delivered.
+            // Other acceptors rely on the storage id in a Form, and a learner's registration states how much of the log
+            // the learner has delivered.
             case Form unused -> AFTER_COMMIT;
             case RegisterLearner unused -> AFTER_COMMIT;
             // This message adds to a registration, so it must not overtake that registration.
             case OwnSessions unused -> AFTER_COMMIT;
             // These messages are hints, so nothing unsafe follows if the state that they describe is lost. A beacon may
-            // name a promise that is not durable yet. That may cost a proposer a ballot, but never changes a decision.
+            // name a promise that is not durable yet. Such a beacon may make a proposer use a higher ballot than
+            // necessary, but it never changes a decision.
             case AcceptorBeacon unused -> NOW;
             case ClockReading unused -> NOW;
             case Preempted unused -> NOW;
@@ -95,7 +96,7 @@ public enum Durability {
             // anybody counted was durable before it was sent.
             case ReadQuestion unused -> NOW;
             case ReadAnswer unused -> NOW;
-            // No role sends this.
+            // The node itself sends this message; no role does.
             case MembershipUpdate unused -> NOW;
         };
     }

@@ -51,8 +51,8 @@ public final class Effects {
     }
 
     /**
-     * Sends a vote like any other message, unless {@code mayWait} is true. The node may then hold the vote back for a few
-     * milliseconds, so that the next votes can share its datagram.
+     * Sends a vote like any other message, unless {@code mayWait} is true. The node may then hold the vote back for a
+     * few milliseconds, so that the next votes can share its datagram.
      */
     public void sendVote(NodeId to, Accepted vote, boolean mayWait) {
         add(new Outgoing(to, vote, mayWait));

@@ -26,8 +26,8 @@ public final class LinkWait {
      *
      * @param sentNanos when the message was sent last
      * @param answerNanos how long an answer usually takes, as measured by the role
-     * @param bytes the time to transfer this many bytes is added to the wait. These bytes are either the bytes that
-     *     other nodes must pass on before the answer can come, or the bytes that a repeat would send
+     * @param bytes the size of a transfer whose duration is added to the wait. The caller passes either the size of the
+     *     data that other nodes must relay before the answer can come, or the size of the repeated message
      */
     public long dueNanos(LinkState link, long sentNanos, long answerNanos, long bytes, long nowNanos) {
         if (link.carries(sentNanos, nowNanos)) {

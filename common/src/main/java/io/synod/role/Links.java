@@ -23,7 +23,10 @@ public interface Links {
         }
     };
 
-    /** The most bytes that a leader's batch or a client's block of values may have, unless it holds only one value. */
+    /**
+     * The size limit, in bytes, for a leader's batch or a client's block of values. A batch or block with only one
+     * value may be larger.
+     */
     int BATCH_BYTES_MAX = 128 << 10;
 
     /** Returns whether the node sends at a protocol level that has links. */

@@ -30,9 +30,9 @@ public interface Role {
 
     /**
      * Called at the end of each round (iteration) of the event loop, after the received messages were handled, and
-     * whenever {@link #nextDeadlineNanos} has passed. Here the role fires its timers. It also takes the work that the
-     * received messages queued, and sends that work in batches. If roles of the same node send each other messages, the
-     * node delivers those messages and calls this method again within the same round.
+     * whenever {@link #nextDeadlineNanos} has passed. Here the role fires its timers. It also processes the work that
+     * it queued while handling those messages, and sends the results in batches. If roles of the same node send each
+     * other messages, the node delivers those messages and calls this method again within the same round.
      */
     void onRound(long nowNanos, Effects effects);
 
