@@ -97,7 +97,7 @@ public final class Append<T> {
     }
 
     /**
-     * Adds the condition that the streams of a history have received no value since the history was read. That read
+     * Adds the condition that the streams of an earlier read have received no value since that read. The read
      * must have named each stream in full, and not by a prefix such as {@code booking-*}.
      */
     public Append<T> ifUnchanged(History<?> history) {

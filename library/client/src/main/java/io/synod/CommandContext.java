@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 /**
  * Lets the code of a replicated object read the time and the active version, set timers and emit events. For the same
  * command, every copy of the object gets the same answers. The only exception is {@link #isReplay}. Call the methods of
- * this class only from the object's code while a copy runs that code, and only on the same thread. Anywhere else the
- * methods throw {@link IllegalStateException}.
+ * this class only while the library is running the object's code, such as a command, and only on the thread that runs
+ * that code. Anywhere else the methods throw {@link IllegalStateException}.
  *
  * <pre>{@code
  * public void hold(String seat, String user) {
@@ -38,7 +38,7 @@ public final class CommandContext {
      * clocks, and is the same at every copy. In a query, this method returns the time of the object's last command or
      * timer. The time goes backwards only when a majority of the acceptors' clocks are set back by more than a minute.
      *
-     * @throws IllegalStateException if the log has never had a time, for example at protocol level 2
+     * @throws IllegalStateException if the log has never recorded a time, for example at protocol level 2
      */
     public static Instant now() {
         return Instant.ofEpochMilli(scope().millis());

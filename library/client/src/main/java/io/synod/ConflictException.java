@@ -57,8 +57,9 @@ public final class ConflictException extends SynodException {
     }
 
     /**
-     * Writes the conflicts as plain data after the fields. An earlier version of the library skips this data, but would
-     * refuse an object whose class is not serializable in that version.
+     * Writes the conflicts as plain data after the fields. An earlier version of the library skips such data. If the
+     * conflicts were written as objects, that version would fail to read the exception, because {@link Conflict} is not
+     * serializable there.
      */
     private void writeObject(ObjectOutputStream out) throws IOException {
         out.defaultWriteObject();

@@ -3,7 +3,7 @@ package io.synod;
 import java.util.List;
 
 /**
- * The result of reading some streams: the values that the streams had at that time, oldest first.
+ * The values that the selected streams had when they were read, oldest first.
  *
  * @param streams the names of the streams that were read, including any prefixes such as {@code booking-*}
  * @param next the position up to which the log was searched. The entries include every retained value of the streams

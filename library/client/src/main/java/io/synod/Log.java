@@ -98,9 +98,13 @@ public final class Log<T> {
      * Appends values with their streams and headers atomically, provided that the append's conditions hold.
      *
      * <p>The first call of this method in a process waits until learners have confirmed that the cluster supports
-     * streams. A call also waits if there was no atomic append in the last two seconds: a learner must then first check
-     * the positions that the append names. If a condition names an old position, the library may have to submit the
-     * append a second time. The append can then end up in the log behind values that the same thread appended later.
+     * streams. A call may also wait for a learner to confirm that the append's positions are valid in the current log,
+     * because a restore may have replaced the log unnoticed. That check is skipped if an atomic append of this
+     * connection succeeded in the same log within the last two seconds.
+     *
+     * <p>If a condition names an old position, the cluster may refuse the append although the stream is unchanged. The
+     * library then submits the append again with a newer position. In that case the append can end up in the log after
+     * values that the same thread appended later.
      *
      * @return a future of the position of the first value; the other values follow in the same
      *     {@linkplain Position#instance instance}. For an append without values, the future has the position that a
@@ -224,7 +228,7 @@ public final class Log<T> {
     }
 
     /**
-     * Returns a view that shows only the log's values that belong to the given streams.
+     * Returns a view of the log that contains only the values of the given streams.
      *
      * @param names up to 16 names of streams. A name that ends in an asterisk is a prefix, and selects all streams
      *     whose names begin with that prefix. Without any name, the view has the whole log

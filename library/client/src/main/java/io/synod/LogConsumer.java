@@ -49,8 +49,8 @@ public final class LogConsumer<T> implements AutoCloseable {
     }
 
     /**
-     * Returns the position at which the consumer continues, or null if the consumer does not exist. The result reflects
-     * every change of that position that any process made before this call.
+     * Returns the position at which the consumer continues, or null if the consumer does not exist. If any process
+     * moved the consumer before this call, the result reflects that move.
      *
      * @throws SynodException if no learner answers
      */

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A view that shows only the log's values that belong to some streams. {@link Log#stream} creates the view. Creating a
+ * A view of the log that contains only the values of selected streams. {@link Log#stream} creates the view. Creating a
  * view writes nothing to the log. Thread-safe.
  */
 public final class LogStream<T> {

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * The place of a value in a log. A value has the same position on every node of the cluster. To resume reading later,
- * an application takes the position of the last value that it has handled, and stores that position's {@link #next}.
+ * call {@link #next} on the position of the last value that you have handled, and store the result.
  *
  * @param log the id of the log, 16 hexadecimal digits
  * @param instance the number of the consensus instance, counted from 1. An instance is one slot of the log, and can

@@ -60,8 +60,8 @@ public final class Replicated<T> implements AutoCloseable {
     }
 
     /**
-     * Returns a proxy for linearizable queries. If a command returned in any process before such a query was called,
-     * the query sees the command's effect. Queries write nothing to the log, and all queries that wait at the same time
+     * Returns a proxy for linearizable queries. Such a query sees the effect of every command that completed, in any
+     * process, before the query began. Queries write nothing to the log, and all queries that wait at the same time
      * share one request to the acceptors.
      */
     public T read() {

@@ -63,7 +63,7 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
-     * Connects as {@link #connect(Path)} does, with properties that override the lines of the file, such as
+     * Connects as {@link #connect(Path)} does, but lets the given properties override settings in the file, such as
      * {@code synod.token-file}. A relative path in a property is resolved against the directory of the file, like a
      * path in the file itself.
      *

@@ -31,8 +31,8 @@ public final class Lease implements AutoCloseable {
     /** Held while a renewal is sent, so that renewals reach the log in the order in which this process made them. */
     private final ReentrantLock sending = new ReentrantLock();
     /**
-     * Counts the changes of the lease's length. A renewal that was sent before the latest change no longer extends the
-     * lease.
+     * Counts the changes of the lease's length. If the length changes while a renewal is in flight, the answer to that
+     * renewal does not extend the lease.
      */
     private final AtomicLong term = new AtomicLong();
     private volatile long leaseMillis;
@@ -59,8 +59,8 @@ public final class Lease implements AutoCloseable {
 
     /**
      * Makes the lease last for {@code millis} minus the margin. The lease counts from the time at which the request or
-     * renewal was sent. Counting from that time is safe, because other processes can only have seen the request or
-     * renewal later.
+     * renewal was sent. Counting from that time is safe, because other processes start counting later, when they see
+     * the request or renewal.
      */
     private void extend(long sentNanos, long millis) {
         leaseMillis = millis;
@@ -203,9 +203,9 @@ public final class Lease implements AutoCloseable {
     }
 
     /**
-     * Records the lease length that is about to be sent, and returns the value of {@link #term} for that renewal. If
-     * the renewal shortens the lease, this process applies the shorter lease before sending the renewal, because other
-     * processes may see the renewal even if this process never gets the answer.
+     * Records the lease length that is about to be sent, and returns the value of {@link #term} for that renewal. Other
+     * processes may see the renewal even if this process never gets the answer. So if the renewal shortens the lease,
+     * this process applies the shorter lease before it sends the renewal.
      */
     private synchronized long beginTerm(long sentNanos, long millis) {
         if (millis == leaseMillis) {

@@ -57,7 +57,7 @@ public final class Locks implements AutoCloseable {
             Thread.ofPlatform().name("synod-leases").daemon().factory());
 
     /**
-     * Creates this process's access to a set of locks.
+     * Opens a set of locks for use in this process.
      *
      * @param name the name of the set of locks in the log. All processes that share the locks must use the same name
      */

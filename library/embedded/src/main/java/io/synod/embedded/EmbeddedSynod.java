@@ -94,8 +94,8 @@ public final class EmbeddedSynod {
         }
 
         /**
-         * Keeps the node's state in memory only. After a restart, such a member does not vote until you run
-         * {@code synod rejoin}.
+         * Keeps the node's state in memory only. A member that restarts has then forgotten its earlier votes, so it
+         * does not vote again until you run {@code synod rejoin}.
          */
         public Builder inMemory() {
             inMemory = true;

@@ -25,7 +25,8 @@ public final class JacksonCodec<T> implements Codec<T> {
 
     private JacksonCodec(ObjectMapper mapper, JavaType type) {
         this.reader = mapper.readerFor(type);
-        // If a class has no type information, a writer for that class would leave out the properties of subclasses.
+        // Bind the writer to the declared type only for containers and generic types. A writer that is bound to a class
+        // without polymorphic type information would leave out the properties of subclasses.
         this.writer = type.isContainerType() || type.hasGenericTypes() ? mapper.writerFor(type) : mapper.writer();
         this.type = type;
     }

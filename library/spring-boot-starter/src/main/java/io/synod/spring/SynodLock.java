@@ -143,9 +143,10 @@ public final class SynodLock implements DistributedLock {
     }
 
     /**
-     * If the lease has run out, releases all of this thread's reentrant holds on the lock. When Spring Integration's
-     * leader initiator tries to lock again and fails, it does not call {@link #unlock}. Without this method, the
-     * initiator's old holds would remain, and the initiator could never release the lock after its next election.
+     * If the lease has run out, releases all of this thread's reentrant holds on the lock. Spring Integration's leader
+     * initiator locks again at each heartbeat, and does not call {@link #unlock} when that attempt fails. Without this
+     * method, the initiator's old holds would remain, and the initiator could never release the lock after its next
+     * election.
      */
     private void giveUpIfLost() {
         if (!here.isHeldByCurrentThread()) {
@@ -173,10 +174,10 @@ public final class SynodLock implements DistributedLock {
 
     /**
      * Returns whether this process still holds the lock. This method renews a lease that has run out. It also renews a
-     * lease that ends both soon (see {@link #SOON_PARTS}) and within {@code wait}. The argument {@code wait} also
-     * limits how long the method waits for the cluster's answer. Spring Integration's leader initiator locks again at
-     * each heartbeat, and so runs this check. A leader that is cut off therefore notices the loss of the lock before
-     * another process can get the lock.
+     * lease that is about to end (see {@link #SOON_PARTS}), provided that the end is at most {@code wait} away. The
+     * argument {@code wait} also limits how long the method waits for the cluster's answer. Spring Integration's leader
+     * initiator locks again at each heartbeat, and so runs this check. A leader that is cut off therefore notices the
+     * loss of the lock before another process can get the lock.
      */
     private static boolean isStillHeld(Lease before, Duration wait, Duration timeToLive) throws InterruptedException {
         Duration soon = timeToLive.dividedBy(SOON_PARTS);

@@ -13,7 +13,8 @@ import org.springframework.test.annotation.DirtiesContext;
  * Gives a Spring test, such as a {@code @SpringBootTest}, a fresh {@link TestCluster} as a bean. The client from
  * {@link TestCluster#synod} becomes the application's {@link Synod}, regardless of the application's properties. Each
  * test gets its own cluster and its own application context. To let the tests of a class share the cluster and the
- * context, annotate the class with {@code @DirtiesContext}.
+ * context, annotate the class with a plain {@code @DirtiesContext}. The context is then discarded after the class,
+ * instead of after each test.
  */
 @Documented
 @Inherited

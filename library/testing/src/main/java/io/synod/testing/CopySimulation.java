@@ -87,7 +87,7 @@ public final class CopySimulation<T> {
     /**
      * Makes each run simulate a rollout from an earlier version of the object. A run begins with the earlier version.
      * Copies are then upgraded and rolled back one at a time, until the newer version is activated. Each version makes
-     * its own kinds of calls, and a call that the active version does not have is refused.
+     * its own kinds of calls, and a call is refused if the active version does not support it.
      *
      * @param earlier the simulation that describes the earlier version and its calls. Its seeds are ignored
      */
