@@ -86,7 +86,8 @@ public final class ClusterFile {
         this.quorums = addresses.quorums(values.find(QUORUM_PHASE1), values.find(QUORUM_PHASE2));
         this.timing = ClusterTiming.of(values);
         // Only services can fill in a ${...} placeholder. If paxos.cluster.continues has a placeholder, a client
-        // ignores the property. The client then learns from the present log itself which former log was taken over.
+        // ignores the property. The client then finds out from the running cluster which former log the present log
+        // continues.
         boolean filledIn = values.named(CONTINUES.name()).stream().anyMatch(Setting::hasPlaceholder);
         this.continuation = filledIn ? null : continuation(values);
         values.named(HTTP).forEach(setting -> http.put(PropertyNames.uniform(setting.name()), httpAddress(setting)));
@@ -266,7 +267,10 @@ public final class ClusterFile {
         return members.number() <= 1 ? this : new ClusterFile(MemberSettings.replace(settings, this, members), folder);
     }
 
-    /** The id of the learner (or replica) that may trim the log; below 0 if no learner may trim. */
+    /**
+     * The id of the learner (or replica) that commands ask first to trim the log; below 0 if the file says that the
+     * cluster has no such learner.
+     */
     public int trimmer() {
         Integer trimmer = number(TRIMMER);
         return trimmer == null ? 0 : trimmer;
@@ -282,7 +286,10 @@ public final class ClusterFile {
         return timing;
     }
 
-    /** The former logs whose instances the cluster's present log has taken over; null if there are none. */
+    /**
+     * The former logs whose instances the cluster's present log took over in a recovery or a restore; null if there are
+     * none.
+     */
     public @Nullable Continuation continuation() {
         return continuation;
     }
@@ -315,9 +322,9 @@ public final class ClusterFile {
     }
 
     /**
-     * Returns the size of the largest value that a client sends, in bytes. The file's limit may be below the default,
-     * or may be a placeholder that only services can fill in. In both cases the client leaves it to the proposers to
-     * enforce that limit.
+     * Returns the size of the largest value that a client sends, in bytes. The size is the file's limit, but at least
+     * the default limit. If the file's limit is a placeholder that only services can fill in, the size is the
+     * protocol's maximum. The client leaves it to the proposers to enforce any lower limit.
      */
     private int valueBytesMax() {
         try {
@@ -352,8 +359,8 @@ public final class ClusterFile {
      * Returns the numeric address to bind a client's socket to. A socket at that address can reach all nodes, whether
      * they use IPv4, IPv6 or both.
      *
-     * @throws ConfigurationException if other hosts can reach that address and no keys are configured. The exception is
-     *     not thrown if the configuration explicitly allows plain text
+     * @throws ConfigurationException if other hosts can reach that address, and the configuration neither provides keys
+     *     nor explicitly allows plain text
      */
     public String bindAddress() {
         boolean ipv6 = hasIpv6();

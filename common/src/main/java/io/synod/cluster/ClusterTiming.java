@@ -12,13 +12,13 @@ import java.util.Map;
 /**
  * The intervals and timeouts under {@code paxos.timing}, which the services and clients of a cluster must agree on.
  *
- * @param heartbeatInterval how often a leader sends a heartbeat and an acceptor sends a beacon
+ * @param heartbeatInterval how often a leader sends a heartbeat and an acceptor sends a beacon (its status)
  * @param leaderTimeout how long a leader may be silent before another leader is elected
  * @param learnerLease how long an acceptor keeps sending to a learner that does not renew its registration
  */
 public record ClusterTiming(Duration heartbeatInterval, Duration leaderTimeout, Duration learnerLease) {
 
-    /** The default times. */
+    /** The default intervals and timeouts. */
     public static final ClusterTiming USUAL = of(new PropertyValues(List.of(), false));
 
     /**
@@ -28,7 +28,7 @@ public record ClusterTiming(Duration heartbeatInterval, Duration leaderTimeout, 
     public static final String ENVIRONMENT = "PAXOS_TIMING_";
 
     /**
-     * Reads the times.
+     * Reads the intervals and timeouts.
      *
      * @throws ConfigurationException naming the property whose value is not a time above 0
      */
@@ -36,7 +36,7 @@ public record ClusterTiming(Duration heartbeatInterval, Duration leaderTimeout, 
         return new ClusterTiming(values.get(HEARTBEAT_INTERVAL), values.get(LEADER_TIMEOUT), values.get(LEARNER_LEASE));
     }
 
-    /** The lines of a {@code .properties} file with these times. */
+    /** The lines of a {@code .properties} file that set these intervals and timeouts. */
     public List<String> toLines() {
         return List.of(
                 HEARTBEAT_INTERVAL + "=" + heartbeatInterval.toMillis() + "ms",
@@ -45,7 +45,7 @@ public record ClusterTiming(Duration heartbeatInterval, Duration leaderTimeout, 
     }
 
     /**
-     * Returns the times that a service would use if it were started with these environment variables.
+     * Returns the intervals and timeouts that a service would use if it were started with these environment variables.
      *
      * @throws ConfigurationException if a variable's value is not a time. The message names the corresponding property
      */

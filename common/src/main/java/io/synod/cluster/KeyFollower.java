@@ -19,10 +19,10 @@ public final class KeyFollower implements AutoCloseable {
     /** A listener is told when the keys change or the key file becomes unusable. By default its methods do nothing. */
     public interface Listener {
 
-        /** The node uses other keys from now on. */
+        /** Called when the node switches to new keys. */
         default void changed(KeyRing ring) {}
 
-        /** The file cannot be used; the node continues with the keys that it has. */
+        /** Called when the key file cannot be used. The node continues with the keys that it has. */
         default void refused(String why, KeyRing inUse) {}
     }
 

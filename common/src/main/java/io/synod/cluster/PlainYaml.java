@@ -19,7 +19,10 @@ final class PlainYaml {
     private static final Pattern TRUE = Pattern.compile("(?i)(yes|true|on)");
     private static final Pattern NULL = Pattern.compile("~|null|Null|NULL");
     private static final Pattern WHOLE_NUMBER = Pattern.compile("-?(0|[1-9][0-9]{0,17})");
-    /** Matches the texts that YAML 1.1 reads as numbers. A YAML parser may change the spelling of such a text. */
+    /**
+     * Matches the texts that YAML 1.1 reads as numbers. A YAML parser may change the spelling of such a text, for
+     * example from {@code 0x10} to {@code 16}.
+     */
     private static final Pattern NUMBER =
             Pattern.compile("[-+]?(0b[01_]+|0x[0-9a-fA-F_]+|[0-9][0-9_]*(:[0-5]?[0-9])+(\\.[0-9_]*)?"
                     + "|[0-9][0-9_]*|[0-9][0-9_]*\\.[0-9_]*([eE][-+]?[0-9]+)?|[0-9][0-9_]*[eE][-+]?[0-9]+"

@@ -13,8 +13,8 @@ public final class PropertyNames {
     /** The property names, keyed by their {@link #uniform} form. */
     private static final Map<String, String> KNOWN = new TreeMap<>();
     /**
-     * The property names, for looking up environment variables. The key has only a name's letters and digits, because
-     * environment variables do not distinguish dots from dashes.
+     * The property names, for looking up environment variables. Each name is keyed by its letters and digits alone,
+     * because environment variables do not distinguish dots from dashes.
      */
     private static final Map<String, String> KNOWN_VARIABLES = new TreeMap<>();
 

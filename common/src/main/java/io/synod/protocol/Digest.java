@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The first 128 bits of the SHA-256 of some bytes. Where bytes only need to be compared, their digest is used instead.
+ * The first 128 bits of the SHA-256 of some bytes. A digest stands in for bytes that only need to be compared.
  *
  * @param high the first 64 bits
  * @param low the next 64 bits

@@ -13,7 +13,7 @@ public enum NodeType {
     CLIENT(4, 7_900),
     REPLICA(5, 7_500);
 
-    /** How many ids a node type may have. Each type has the same number of default ports, one for each id. */
+    /** How many ids a node type may have. Each type has a range of this many default ports, one port for each id. */
     public static final int IDS_MAX = 100;
     /** The default HTTP port of a process is its default UDP port plus this number. */
     public static final int HTTP_ABOVE_UDP = 1_000;

@@ -52,7 +52,10 @@ public final class ProtocolLimits {
     /** The most rolling hashes that one report of a learner may carry. */
     public static final int HASHES_MAX = 64;
 
-    /** The highest instance that input may name. With this limit, adding a window to an instance cannot overflow. */
+    /**
+     * The highest instance that input may name. With this limit, adding the size of a window of instances to an
+     * instance number cannot overflow.
+     */
     public static final long INSTANCE_MAX = Long.MAX_VALUE >> 1;
 
     /** The highest ballot round that input may name. With this limit, a proposer can always choose a higher round. */

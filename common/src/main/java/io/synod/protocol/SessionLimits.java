@@ -16,7 +16,10 @@ public record SessionLimits(int sessionsMax, int windowMax, long expiryInstances
     /** The smallest session table that a cluster may be formed with. The learner inside a client assumes this size. */
     public static final int SESSIONS_FLOOR = 16_384;
 
-    /** The lowest {@code keysMax} that a cluster may have. It is enough for all the entries of one instance. */
+    /**
+     * The lowest {@code keysMax} that a cluster may have. It is enough to remember a key for every entry of one
+     * instance.
+     */
     public static final int KEYS_FLOOR = 65_536;
 
     /** The highest limit on remembered keys. It keeps snapshots small enough for a learner to handle easily. */
@@ -39,8 +42,8 @@ public record SessionLimits(int sessionsMax, int windowMax, long expiryInstances
     /**
      * The most bytes of out-of-order values that a learner buffers for all sessions together. The learner buffers
      * blocks of values in pieces, and adds {@link #BUFFERED_OVERHEAD_BYTES} to the size of each piece. If the total
-     * exceeds the limit, the learner ends the session that has waited longest. The limit is larger than the amount that
-     * all clients submit while a lost message waits to be sent again.
+     * exceeds the limit, the learner ends the session that has waited longest for a missing value. The limit is larger
+     * than the amount that all clients submit between the loss of a message and its retransmission.
      */
     public static final int BUFFERED_TOTAL_BYTES_MAX = 64 << 20;
 

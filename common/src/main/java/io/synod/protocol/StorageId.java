@@ -5,9 +5,9 @@ package io.synod.protocol;
  * store loses its contents. An in-memory store is created anew each time its process starts. A store that has lost its
  * contents gets another id, and that is how other nodes notice the loss (rule S10).
  *
- * @param generation 1 for a new store; 0 only in {@link #UNKNOWN}. It is higher in two cases. A running learner raises
- *     the generation when it finds that its store has lost part of the log. Earlier builds raised the generation each
- *     time an acceptor rejoined with a new store
+ * @param generation 1 for a new store; 0 only in {@link #UNKNOWN}. The generation exceeds 1 in two cases. First, a
+ *     running learner raises the generation when it finds that its store has lost part of the log. Second, earlier
+ *     builds raised the generation each time an acceptor rejoined with a new store
  * @param random a random number, so that two stores of the same generation have different ids
  */
 public record StorageId(long generation, long random) {

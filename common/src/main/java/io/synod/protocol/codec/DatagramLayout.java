@@ -8,7 +8,7 @@ final class DatagramLayout {
     /** The first four bytes of every datagram: "SYND" in ASCII. */
     static final int MAGIC = 0x53594E44;
 
-    /** No flag is set in a datagram that is not sealed. */
+    /** The flags of a plain-text datagram: no flag is set. */
     static final int FLAGS_NONE = 0;
 
     /**

@@ -79,7 +79,8 @@ public final class DatagramReader {
 
     /**
      * Validates the header of a datagram, and also the checksum if the datagram is in plain text. A sealed datagram
-     * must be {@link #open opened} before anything but its header is read, and until then the header cannot be trusted.
+     * must be {@link #open opened} (authenticated and decrypted) before anything but its header is read, and until then
+     * the header cannot be trusted.
      *
      * @param datagram the bytes from position to limit. These bytes must not change while the datagram is read.
      *     Position and limit are left as they are, and the byte order is set to big-endian
@@ -307,7 +308,8 @@ public final class DatagramReader {
     }
 
     /**
-     * The datagram's link frames, which belong to the link from the sender. The object is reused for the next datagram.
+     * The datagram's link frames: the fragments, the acknowledgement and the timestamps of the link between the sender
+     * and this node. The object is reused for the next datagram.
      */
     public LinkFrames linkFrames() {
         return linkFrames;

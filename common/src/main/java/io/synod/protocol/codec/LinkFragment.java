@@ -18,7 +18,7 @@ public record LinkFragment(long number, long oldest, int sending, boolean urgent
 
     /**
      * How many consecutive fragment numbers a link may have outstanding. An acknowledgement with one bit for each of
-     * them still fits into the smallest datagram.
+     * these numbers still fits into the smallest datagram.
      */
     public static final int SPAN_MAX = 3_584;
 

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The link frames of a datagram: fragments, an acknowledgement, and timestamps. These frames belong to the link between
- * the datagram's sender and its receiver. An object of this class holds the frames of one datagram until the next
- * datagram is read. Not thread-safe.
+ * the datagram's sender and its receiver. A link paces messages and retransmits their lost fragments. An object of this
+ * class holds the frames of one datagram until the next datagram is read. Not thread-safe.
  */
 public final class LinkFrames {
 

@@ -60,7 +60,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageDecoder {
 
-    /** The most items that a list of learners in a trim request or a trim state may have. */
+    /** The maximum length of a list of learners in a trim request or a trim state. */
     private static final int HELD_MAX = 65_535;
 
     private final int proposers;

@@ -113,10 +113,11 @@ public enum MessageType {
     }
 
     /**
-     * Returns whether a code is retired. Only earlier builds of protocol level 2 send messages with retired codes.
-     * Receivers skip such a message instead of rejecting its datagram, because the datagram's other messages are valid.
-     * Level 3 reuses two retired codes, for {@link OwnSessions} and {@link ClockReading}. Older level-3 builds do not
-     * know these messages, and the reused codes make those builds skip the messages.
+     * Returns whether a code is retired. A retired code belongs to a message that only earlier builds of protocol level
+     * 2 send. Receivers skip such a message instead of rejecting its datagram, because the datagram's other messages
+     * are valid. Level 3 reuses two retired codes, for {@link OwnSessions} and {@link ClockReading}. Older level-3
+     * builds do not know these two messages. Those builds still treat both codes as retired, so they skip the messages
+     * and accept the rest of the datagram.
      */
     static boolean isRetired(int code, int level) {
         return code >= RETIRED_FIRST && code <= RETIRED_LAST && (level < Levels.LINKS || ofCode(code) == null);

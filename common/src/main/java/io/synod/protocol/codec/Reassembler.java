@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reassembles messages from fragments. A fragment is matched to its message by the message's hash and length and by the
  * chunk length. So the fragments of a retransmission fill the gaps of an earlier transmission, even if the
- * retransmission comes from another node. But a client's fragments are never combined with those of another sender. A
- * client is free to choose its bytes, so it could find two messages with the same 64-bit hash. Not thread-safe.
+ * retransmission comes from another node. But a client's fragments are never combined with those of another sender. The
+ * reason is that a client chooses its own bytes, so it could construct two different messages with the same 64-bit
+ * hash. Not thread-safe.
  *
  * <p>The room for incomplete messages is bounded, both in their number and in bytes. An incomplete message counts
  * against the sender of its first fragment. All clients together may use half of the room, and each client a quarter.
@@ -68,8 +69,8 @@ public final class Reassembler {
 
     /**
      * A message that has received no fragment for this long may be dropped to make room for a new message of the same
-     * sender. This time is shorter than {@link #LIVE_NANOS} because the new message may repeat the old message's
-     * contents under another hash.
+     * sender. This time is shorter than {@link #LIVE_NANOS} because the sender may have given up the old message, and
+     * may be resending its contents in the new message, which has another hash.
      */
     private static final long OWN_LIVE_NANOS = 50_000_000L;
 

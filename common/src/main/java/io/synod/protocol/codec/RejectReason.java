@@ -36,8 +36,8 @@ public enum RejectReason {
     /** The node's own datagram came back, or another process uses this node's type and id. */
     OWN,
     /**
-     * The sealed datagram was not opened. Opening it requires deriving a new key, and this node has reached its rate
-     * limit on key derivations.
+     * This node did not try to decrypt the sealed datagram. Decrypting it requires deriving a new key, and this node
+     * has reached its rate limit on key derivations.
      */
     NOT_TRIED,
     /**

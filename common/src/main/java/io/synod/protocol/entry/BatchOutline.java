@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which sessions have values in a batch. An acceptor makes one outline of each batch, and uses it to find out what
- * each client needs of that batch. Immutable.
+ * Says which sessions have values in a batch. An acceptor makes one outline of each batch, and uses it to find out
+ * which parts of that batch each client needs. Immutable.
  */
 public final class BatchOutline {
 
@@ -48,7 +48,10 @@ public final class BatchOutline {
         hasOnlyValues &= SessionSets.canHold(block.values.session());
     }
 
-    /** Returns whether the batch has values of a client's own sessions, or has anything but values and a timestamp. */
+    /**
+     * Returns whether the batch concerns a client. It does if it has values of the client's own sessions. A batch that
+     * holds anything other than values and a timestamp concerns every client.
+     */
     public boolean concerns(List<SessionId> own) {
         for (int i = 0; i < own.size(); i++) {
             if (sessions.contains(own.get(i))) {
@@ -71,9 +74,10 @@ public final class BatchOutline {
      * all other sessions, at the place of the first such block. The timestamp is left out.
      *
      * @param own the client's sessions
-     * @return null if the batch has no values of other sessions. The result is also null if the batch is malformed,
-     *     names an impossible session, or has an entry other than values and a timestamp. The effect of such an entry
-     *     depends on its place among the blocks
+     * @return null if the batch has no values of other sessions. The result is also null if the batch is malformed or
+     *     names a session id that no session can have. Finally, the result is null if the batch has an entry other than
+     *     values and a timestamp. The effect of such an entry depends on its place among the blocks, and the summary
+     *     would lose that order
      */
     public @Nullable Bytes envelopesFor(List<SessionId> own) {
         if (!hasOnlyValues || own.containsAll(sessions)) {

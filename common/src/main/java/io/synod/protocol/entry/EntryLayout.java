@@ -54,7 +54,10 @@ final class EntryLayout {
      */
     static final int ENVELOPE_BODY_BYTES = VALUES_PREFIX_BYTES + 4;
 
-    /** The size of the fields before the sessions of a summary: the count of blocks and their total length. */
+    /**
+     * The size of the fields that precede the sessions in a {@link LogEntry.OtherSessions} entry: the count of blocks
+     * and their total length.
+     */
     static final int OTHERS_PREFIX_BYTES = 4 + 4;
 
     /** The size of the fields before the key of a keyed value: the session, the value's number and the key's length. */

@@ -22,8 +22,9 @@ public final class EntryReader {
     private int leftOutBytes;
 
     /**
-     * How many bytes the remaining envelopes may still declare. Each envelope declares the length of the values that it
-     * leaves out, and the sum of these lengths must not exceed the size of the largest batch.
+     * The total length of omitted values that the remaining envelopes may still declare, in bytes. Each envelope
+     * declares the length of the values that it leaves out, and the sum of these lengths must not exceed the size of
+     * the largest batch.
      */
     private int envelopedBytesLeft = ProtocolLimits.BATCH_BYTES_MAX;
 

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes the envelopes of a batch. The envelopes are a copy of the batch without the bytes of its values and keys. Each
  * block of values is replaced by an envelope that gives the session, the numbers of the values and their total length.
- * All other entries are unchanged. If a client only appends, the envelopes are enough to tell it the outcomes of its
- * values.
+ * All other entries are unchanged. A client that appends but does not read the log needs only the envelopes to learn
+ * the outcomes of its values.
  */
 public final class Envelopes {
 
@@ -50,7 +50,10 @@ public final class Envelopes {
         return reader.isMalformed() || writer.length() > batch.length() / 2 ? null : writer.take();
     }
 
-    /** Writes the envelope of a block. A block whose lengths do not add up is written as it was encoded. */
+    /**
+     * Writes the envelope of a block. If the lengths of the block's values do not add up to the length of its body, the
+     * block is copied unchanged instead.
+     */
     static void write(LogEntry.Values block, boolean keyed, Bytes encoded, EntryWriter writer) {
         if (ValueBlocks.isWellFormed(block)) {
             writer.envelope(block, keyed);
@@ -61,7 +64,7 @@ public final class Envelopes {
 
     /**
      * Returns whether the envelopes summarize any of a client's sessions as {@link LogEntry.OtherSessions}. Such
-     * envelopes do not show the client what became of its values.
+     * envelopes do not show the client the outcomes of its values.
      */
     public static boolean hideAny(Bytes envelopes, List<SessionId> own) {
         EntryReader reader = new EntryReader(envelopes, Levels.LINKS, true);

@@ -49,12 +49,13 @@ public sealed interface LogEntry {
     }
 
     /**
-     * A new membership, which takes effect from a later instance on (rule M1). It is the only entry of its batch, so
-     * that builds which do not know this kind of entry still deliver the same values.
+     * A new membership, which takes effect from a later instance on (rule M1). A build that does not know this kind of
+     * entry stops reading the batch here. The membership is therefore the only entry of its batch, so that such a build
+     * still delivers the same values.
      *
      * @param distance how many instances after this entry the membership takes effect. The distance must be at least
-     *     the maximum number of a leader's undecided instances. The distance is {@link Memberships#ALPHA}, or less in
-     *     tests
+     *     the number of instances that a leader may have undecided at a time. The distance is
+     *     {@link Memberships#ALPHA}, or less in tests
      * @param next the new membership
      */
     record Members(int distance, Membership next) implements LogEntry {
@@ -96,16 +97,16 @@ public sealed interface LogEntry {
     }
 
     /**
-     * Marks a log that was formed at protocol level 3. The mark follows the genesis entry. Learners usually take the
-     * level from the membership entry that raised it. A log that begins at level 3 has no such entry, so it needs the
-     * mark.
+     * Marks a log that was formed at protocol level 3. The mark follows the genesis entry. Learners usually find out a
+     * log's level from the membership entry that raised the level. A log that begins at level 3 has no such entry, so
+     * it needs the mark.
      */
     record LevelMark() implements LogEntry {}
 
     /**
      * The time at which the batch was first proposed, read from the clock that the leader keeps for the log (rule C1).
-     * The timestamp is the last entry of its batch, so that builds which do not know this kind of entry still deliver
-     * the same values.
+     * A build that does not know this kind of entry stops reading the batch here. The timestamp is therefore the last
+     * entry of its batch, so that such a build still delivers the same values.
      *
      * @param millis milliseconds since 1970
      */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The byte formats of the client library's replicated objects, as far as learners must know them. The formats say which
  * values of the log belong to an object, and how an object's checkpoint is laid out. A checkpoint consists of a format
- * (1 byte), the length of a snapshot (4 bytes) and the snapshot. Later values of the object may follow, each as
+ * number (1 byte), the length of a snapshot (4 bytes) and the snapshot. Later values of the object may follow, each as
  * instance (8 bytes), index (4), time (8), length (4) and contents.
  */
 public final class ObjectLayout {
@@ -37,8 +37,8 @@ public final class ObjectLayout {
             Bytes.wrap(new byte[] {(byte) 0xB3, 0x1E, (byte) 0x97, 0x5C, 0x08, (byte) 0xE4, 0x62, 1});
 
     /**
-     * A flag in the byte that holds the length of the object's name. Older client libraries, which do not support
-     * versions of objects, skip a value in which this flag is set.
+     * A flag in the byte that holds the length of the object's name. Client libraries that predate versioned objects
+     * skip a value in which this flag is set.
      */
     private static final int QUIET = 0x80;
 
@@ -65,7 +65,7 @@ public final class ObjectLayout {
     /**
      * Returns the bytes with which an object's values begin.
      *
-     * @param isQuiet whether older client libraries, which do not support versions of objects, are to skip the value
+     * @param isQuiet whether client libraries that predate versioned objects are to skip the value
      * @throws IllegalArgumentException if the name is empty or too long
      */
     public static byte[] head(String name, boolean isQuiet) {

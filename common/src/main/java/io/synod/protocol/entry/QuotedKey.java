@@ -4,9 +4,9 @@ import io.synod.protocol.Bytes;
 
 /**
  * Handles idempotency keys that were submitted in quotes. The quoted key {@code "k"} is the same key as {@code k}, so
- * an entry stores the key without its quotes. But a log may already hold values whose stored key includes the quotes.
- * Learners must match those values too. So if a key came in quotes, the entry marks the key by putting the byte 0x01 in
- * front of it.
+ * an entry stores the key without its quotes. But a log may already hold values whose stored key includes the quotes. A
+ * learner must recognize duplicates of those values too, so it needs to know when to look up the quoted form as well.
+ * Therefore, if a key came in quotes, the entry marks the key by putting the byte 0x01 in front of it.
  */
 public final class QuotedKey {
 

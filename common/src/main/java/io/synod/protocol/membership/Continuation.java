@@ -30,10 +30,11 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
     }
 
     /**
-     * Returns the continuation with which a new log takes over a cluster's present log up to {@code instance}.
+     * Returns the continuation for a new log that takes over a cluster's present log up to {@code instance}.
      *
      * @param log the id of the present log. If that log has delivered nothing yet, the id may be unknown or may name a
-     *     former log. With such an id, the new log continues the former log that {@code own} names
+     *     former log. In both cases, the new log skips the present log and directly continues the former log that
+     *     {@code own} names
      * @param own the part of a former log that the present log took over; null if there is none
      */
     public static Continuation of(LogId log, long instance, @Nullable Continuation own) {

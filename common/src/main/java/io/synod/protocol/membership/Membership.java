@@ -84,9 +84,10 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns whether this membership lets {@code store} vote as the given acceptor (rule M5). Membership 1 also lets a
-     * store vote if the store has a later generation than the listed store. The reason is that under earlier builds, an
-     * acceptor that had lost the listed store could rejoin membership 1 with a new store.
+     * Returns whether this membership lets {@code store} vote as the given acceptor (rule M5). Normally the membership
+     * must list exactly that store. Membership 1 also admits any store of a later generation than the listed store. The
+     * reason is that under earlier builds, an acceptor that had lost the listed store could rejoin membership 1 with a
+     * new store.
      */
     public boolean names(int acceptor, StorageId store) {
         StorageId member = storageIdOf(acceptor);

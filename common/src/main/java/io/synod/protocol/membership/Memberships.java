@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * knows the memberships of the next {@link #ALPHA} instances (Lamport, <em>Paxos Made Simple</em>, section 3).
  *
  * @param logId the log; unknown until the node has learned of one
- * @param continues the former log, if this log took over from one after the loss of a quorum; otherwise unknown
+ * @param continues the former log that this log continues, for example after the loss of a quorum; unknown if there is
+ *     no former log
  * @param newest the newest membership
  * @param start the first instance that the newest membership governs
  * @param previous the previous membership; null if there is none
@@ -41,8 +42,8 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns the initial memberships of a newly formed log. If the log continues a former log, the new log's id is
-     * also hashed from the former log's id and from the last instance that was taken over. The first membership then
+     * Returns the initial memberships of a newly formed log. If the log continues a former log, the hash that forms the
+     * new log's id also covers the former log's id and the last instance that was taken over. The first membership then
      * starts after that instance.
      */
     public static Memberships formed(Membership first, @Nullable Continuation continuation) {
@@ -122,7 +123,8 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     public boolean continuesAs(Continuation configured) {
         if (!continues.isKnown()) {
             // An acceptor that rejoined under an earlier build forgot the id of the former log, and told other nodes
-            // that this log continues no log.
+            // that this log continues no log. So after such a rejoin, a missing id does not contradict the
+            // configuration.
             boolean mayBeForgotten = hasEarlierRejoin(newest) || previous != null && hasEarlierRejoin(previous);
             return mayBeForgotten && !configured.ends(logId);
         }
@@ -153,8 +155,8 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns whether the newest or the previous membership names an acceptor's store. An acceptor needs such a store
-     * to make promises and to answer learners during linearizable reads (rule M6).
+     * Returns whether the newest or the previous membership names an acceptor's store. Only then may the acceptor make
+     * promises and answer learners during linearizable reads (rule M6).
      */
     public boolean names(int acceptor, StorageId store) {
         return newest.names(acceptor, store) || previous != null && previous.names(acceptor, store);
@@ -162,8 +164,8 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
 
     /**
      * Returns the instance up to which the log is certainly decided, judging by these memberships alone. The result
-     * follows from rule M9: a leader proposes the next membership only after all instances below the start of the
-     * present membership are trimmed.
+     * follows from rule M9: the leader proposed the newest membership only after all instances below the start of the
+     * previous membership were trimmed, and only decided instances are trimmed.
      */
     public long settled() {
         return previous == null ? takenOver() : previousStart - 1;

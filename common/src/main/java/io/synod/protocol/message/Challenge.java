@@ -26,8 +26,8 @@ public record Challenge(long token) implements NodeMessage, LearnerMessage {
 
     /**
      * Returns whether a token belongs to a probe, which is the case if the token's upper 32 bits are zero. One in four
-     * billion ordinary tokens is mistaken for a probe's token. The mistake is harmless, because the roles then only get
-     * a message that they ignore.
+     * billion ordinary tokens is mistaken for a probe's token. The mistake is harmless, because it only passes the
+     * message on to the roles. A learner then sends an extra {@link Report}, and the other roles ignore the message.
      */
     public static boolean isProbe(long token) {
         return token >>> Integer.SIZE == 0;

@@ -3,7 +3,7 @@ package io.synod.protocol.message;
 import io.synod.protocol.StorageId;
 
 /**
- * Acceptor to acceptor, while the log is not formed: note my storage id, and say whether you already know another id
+ * Acceptor to acceptor, while the log is not formed: record my storage id, and say whether you already know another id
  * for me.
  *
  * @param storageId the sender's storage id

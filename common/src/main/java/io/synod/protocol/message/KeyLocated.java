@@ -21,8 +21,8 @@ public record KeyLocated(long instance, SessionId session, long number, long del
     public static final long NOWHERE = 0;
 
     /**
-     * The digest in {@code value} if learners refused an atomic append, for example because a condition failed. If an
-     * append without an idempotency key succeeded, {@code value} is {@link Digest#NONE} instead.
+     * The special digest that {@code value} holds if learners refused an atomic append, for example because a condition
+     * failed. If an append without an idempotency key succeeded, {@code value} is {@link Digest#NONE} instead.
      */
     public static final Digest CONFLICT = new Digest(0, 1);
 }

@@ -4,9 +4,11 @@ import io.synod.protocol.SessionId;
 import java.util.List;
 
 /**
- * Client to acceptors, after a {@link RegisterLearner}, from protocol level 3 on: the client has these sessions. The
- * acceptor may then bundle the votes of instances that name none of the sessions, and may summarize the envelopes of
- * other sessions. The message is a hint. If it is lost or outdated, outcomes are delayed but still correct.
+ * Client to acceptors, after a {@link RegisterLearner}, from protocol level 3 on: the client has these sessions. If an
+ * instance involves none of these sessions, the acceptor may then delay its vote to this client, and send the vote in a
+ * bundle with other votes. The acceptor may also replace the {@linkplain io.synod.protocol.entry.Envelopes envelopes}
+ * of other sessions with one summary. The message is a hint. If it is lost or outdated, outcomes are delayed but still
+ * correct.
  *
  * @param sessions at most {@link #SESSIONS_MAX} sessions; an empty list withdraws the hint
  */

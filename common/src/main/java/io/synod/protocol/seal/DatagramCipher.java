@@ -10,13 +10,14 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * Seals (encrypts and authenticates) or opens datagrams with AES-GCM. A cipher serves one incarnation of one sender for
- * one epoch. An epoch is a range of 2^23 sequence numbers that share a key. Everything after the header is encrypted.
- * The tag covers the encrypted bytes, the header and the identity of the receiver, so no other node can open the
- * datagram. Not thread-safe.
+ * Seals (encrypts and authenticates) or opens (verifies and decrypts) datagrams with AES-GCM. A cipher serves one
+ * incarnation of one sender for one epoch. An epoch is a range of 2^23 sequence numbers that share a key. Everything
+ * after the header is encrypted. The tag covers the encrypted bytes, the header and the identity of the receiver, so no
+ * other node can open the datagram. Not thread-safe.
  *
- * <p>The nonce is the datagram's sequence number. A random 96-bit nonce would not be safe, because two nonces might
- * collide within 2^32 datagrams, which is half a day at 100,000 datagrams a second (NIST SP 800-38D, section 8.3).
+ * <p>The nonce is the datagram's sequence number. Random 96-bit nonces would not be safe: because they may collide, a
+ * key may be used with them for at most 2^32 datagrams (NIST SP 800-38D, section 8.3). At 100,000 datagrams a second,
+ * that limit is reached in half a day.
  */
 public final class DatagramCipher {
 
@@ -27,8 +28,8 @@ public final class DatagramCipher {
 
     /**
      * The base-2 logarithm of the number of datagrams in an epoch. Each epoch has its own key, because RFC 9001
-     * (section 6.6, appendix B) limits the use of one key to 2^23 datagrams of any size, or to 2^28 datagrams of a few
-     * hundred bytes.
+     * (section 6.6, appendix B) limits the use of one key to 2^23 datagrams of any size, or to 2^28 datagrams of at
+     * most 2,048 bytes.
      */
     static final int EPOCH_BITS = 23;
 
@@ -126,9 +127,10 @@ public final class DatagramCipher {
     }
 
     /**
-     * Returns the bytes that identify a receiver in the authenticated data: its type and id, or a client's incarnation.
-     * A client's random incarnation may equal the bytes of a configured node. That is harmless, because a node never
-     * uses the same key for datagrams to clients and for datagrams to configured nodes.
+     * Returns the bytes that identify a receiver in the authenticated data: a configured node's type and id, or a
+     * client's incarnation. A client's random incarnation may happen to give the same bytes as a configured node's type
+     * and id. That is harmless, because a node never uses the same key for datagrams to clients and for datagrams to
+     * configured nodes.
      */
     public static byte[] receiverBytes(NodeId receiver) {
         return ByteBuffer.allocate(RECEIVER_BYTES)

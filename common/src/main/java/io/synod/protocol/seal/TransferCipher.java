@@ -11,9 +11,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals or opens the stream that one node of the cluster sends to another in answer to one request. Each answer has its
- * own key. That key is derived from three inputs: the cluster key, a random salt from each side, and a description of
- * the request and the answer.
+ * Seals (encrypts and authenticates) or opens the byte stream that one node of the cluster sends to another in answer
+ * to one request. Each answer has its own key. That key is derived from three inputs: the cluster key, a random salt
+ * from each side, and a description of the request and the answer.
  *
  * <p>The stream is cut into chunks. Each chunk is sealed with AES-GCM, with the chunk's number as the nonce, and the
  * last chunk is marked as the last. So without the cluster key nobody can read the stream, or change, truncate, replay

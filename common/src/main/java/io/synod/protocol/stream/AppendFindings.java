@@ -20,7 +20,7 @@ public record AppendFindings(LogId log, List<Finding> conditions, List<Place> co
 
     /** The result of checking one condition. The ordinals are used as wire codes. */
     public enum Kind {
-        /** From the position in the condition up to {@link Finding#place}, the stream has no value. */
+        /** The stream has no value from the position in the condition up to {@link Finding#place}. */
         UNCHANGED,
         /** The stream has changed since the position in the condition: it has a value at {@link Finding#place}. */
         CHANGED,

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>the number of conditions (1 byte), then each condition as a name and a place.
  * </ol>
  *
- * @param hasKey whether the append's key is an idempotency key. Otherwise the key exists only to make the client ask a
- *     learner whether the append succeeded
+ * @param hasKey whether the append's key is an idempotency key. Otherwise the key is a dummy. A client asks a learner
+ *     about each value that has a key, so the dummy makes the client find out whether the append succeeded
  * @param values the labeled values, each preceded by its length, as in the body of a block of values
  */
 public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves, List<Condition> conditions) {
