@@ -12,7 +12,7 @@ import java.security.NoSuchAlgorithmException;
  */
 public record Digest(long high, long low) {
 
-    /** The placeholder that is used where there are no bytes to digest. */
+    /** The placeholder for no digest. */
     public static final Digest NONE = new Digest(0, 0);
 
     /** Returns the digest of some bytes. */

@@ -2,8 +2,9 @@ package io.synod.protocol;
 
 /**
  * The protocol levels (versions of the protocol) that a build of Synod speaks. A build speaks its newest level and the
- * level before it, so that a cluster can be upgraded one node at a time. A node sends at the level of the newest
- * membership that it knows, and names that level in the version byte of each datagram.
+ * level before it, so that a cluster can be upgraded one node at a time. Each membership specifies a level. A node
+ * sends at the level of the newest membership that it knows, and writes that level into the version byte of each
+ * datagram.
  *
  * @param lowest the level at which a node sends while it knows no membership
  * @param highest the highest level that the build can read and write; by default a new log is formed at this level

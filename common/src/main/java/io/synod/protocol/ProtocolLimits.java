@@ -7,8 +7,8 @@ public final class ProtocolLimits {
     public static final int DATAGRAM_BYTES_MAX = 65_507;
 
     /**
-     * The smallest datagram size that can be configured, in bytes. It is the size that every IPv4 host must accept,
-     * minus the headers.
+     * The smallest datagram size that can be configured, in bytes. Every IPv4 host must accept packets of 576 bytes,
+     * and the IP and UDP headers take 28 of them.
      */
     public static final int DATAGRAM_BYTES_MIN = 548;
 
@@ -18,7 +18,7 @@ public final class ProtocolLimits {
     /** The default limit on the size of a value, in bytes. */
     public static final int VALUE_BYTES_USUAL = 1 << 20;
 
-    /** The limit on the size of a value can be configured up to this many bytes. */
+    /** The highest configurable limit on the size of a value, in bytes. */
     public static final int VALUE_BYTES_MAX = 16 << 20;
 
     /**
@@ -35,8 +35,8 @@ public final class ProtocolLimits {
     public static final int BATCH_BYTES_MAX = MESSAGE_BYTES_MAX - 2_048;
 
     /**
-     * How many entries one instance may hold. There is a limit because a session's id includes the ordinal of the entry
-     * that opened the session. The ordinal is the entry's index within the instance.
+     * How many entries one instance may hold. This bounds the ordinal in a {@link SessionId}, which is the index of the
+     * entry that opened the session.
      */
     public static final int ENTRIES_MAX = 65_536;
 
@@ -52,13 +52,10 @@ public final class ProtocolLimits {
     /** The most rolling hashes that one report of a learner may carry. */
     public static final int HASHES_MAX = 64;
 
-    /**
-     * The highest instance that input may name. With this limit, adding the size of a window of instances to an
-     * instance number cannot overflow.
-     */
+    /** The highest instance that a decoder accepts, so that adding a window size to an instance cannot overflow. */
     public static final long INSTANCE_MAX = Long.MAX_VALUE >> 1;
 
-    /** The highest ballot round that input may name. With this limit, a proposer can always choose a higher round. */
+    /** The highest ballot round that a decoder accepts, so that choosing the next round cannot overflow. */
     public static final long ROUND_MAX = Long.MAX_VALUE >> 1;
 
     private ProtocolLimits() {}

@@ -26,9 +26,9 @@ public record SessionLimits(int sessionsMax, int windowMax, long expiryInstances
     public static final int KEYS_MAX = 1 << 21;
 
     /**
-     * The smallest limits that a cluster may be formed with. The real limits are in the log's first entry. The learner
-     * inside a client has not seen that entry, so it assumes these smallest limits instead. Any value that this learner
-     * considers delivered is then also delivered by the learners that know the real limits.
+     * The smallest limits that a cluster may be formed with. The learner inside a client assumes these limits, because
+     * it has not seen the log's first entry, which holds the real ones. The assumption is safe: a value that is
+     * delivered under the smallest limits is also delivered under the real limits.
      */
     public static final SessionLimits FLOOR = new SessionLimits(SESSIONS_FLOOR, 16_384, 100_000, KEYS_FLOOR);
 
@@ -40,16 +40,16 @@ public record SessionLimits(int sessionsMax, int windowMax, long expiryInstances
     public static final int BUFFERED_BYTES_MAX = 32 << 20;
 
     /**
-     * The most bytes of out-of-order values that a learner buffers for all sessions together. The learner buffers
-     * blocks of values in pieces, and adds {@link #BUFFERED_OVERHEAD_BYTES} to the size of each piece. If the total
-     * exceeds the limit, the learner ends the session that has waited longest for a missing value. The limit is larger
-     * than the amount that all clients submit between the loss of a message and its retransmission.
+     * The most bytes of out-of-order values that a learner buffers for all sessions together, including
+     * {@link #BUFFERED_OVERHEAD_BYTES}. Above this limit, the learner ends the session that has waited longest for a
+     * missing value. A lost message should not cause that, so the limit has room for everything that clients submit
+     * until the message is retransmitted.
      */
     public static final int BUFFERED_TOTAL_BYTES_MAX = 64 << 20;
 
     /**
-     * The approximate overhead in memory of one buffered piece of a block of values, in bytes. It is added to the size
-     * of each piece when a learner checks {@link #BUFFERED_TOTAL_BYTES_MAX}.
+     * The approximate memory overhead of buffering a block of values, or a part of a block, in bytes. It counts towards
+     * {@link #BUFFERED_TOTAL_BYTES_MAX}.
      */
     public static final int BUFFERED_OVERHEAD_BYTES = 128;
 

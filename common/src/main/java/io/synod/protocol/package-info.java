@@ -1,5 +1,5 @@
 /**
- * The vocabulary of the protocol: ballots, ids, quorums, limits, and the layout of a batch. This package depends only
+ * The vocabulary of the protocol: ballots, ids, quorums, limits, and the layout of a cluster. This package depends only
  * on the JDK.
  */
 @NullMarked

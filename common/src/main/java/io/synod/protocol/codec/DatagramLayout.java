@@ -39,8 +39,9 @@ final class DatagramLayout {
     static final int CHECK_BYTES = 4;
 
     /**
-     * The room that is reserved at the end of a datagram for the CRC or the authentication tag. The tag is the longer
-     * of the two, and its size is always reserved. So the capacity of a datagram is the same with and without sealing.
+     * The room that is reserved at the end of a datagram for the CRC or the authentication tag. Even a plain-text
+     * datagram reserves room for the tag, which is the longer of the two, so that sealing does not change a datagram's
+     * capacity.
      */
     static final int CHECK_BYTES_MAX = DatagramCipher.TAG_BYTES;
 

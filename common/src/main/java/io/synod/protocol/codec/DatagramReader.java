@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DatagramReader {
 
-    /** A layout that allows every possible id. Members can change, so nodes accept messages that name any id. */
+    /**
+     * A layout that allows every possible id. Nodes read datagrams with this layout, because a change of members can
+     * bring any id into use.
+     */
     public static final ClusterLayout ANY_IDS =
             new ClusterLayout(Quorums.ACCEPTORS_MAX, Ids.MAX + 1, Ids.MAX + 1, false);
     private static final int BYTES_MIN = DatagramLayout.HEADER_BYTES + DatagramLayout.FRAME_BYTES;
@@ -168,7 +171,7 @@ public final class DatagramReader {
         return (int) crc.getValue();
     }
 
-    /** The id of the key that a datagram says it is sealed with; 0 for none. */
+    /** The key id in the datagram's header; 0 for none. */
     public int keyId() {
         return buffer.get(start + DatagramLayout.KEY_ID_AT) & 0xFF;
     }

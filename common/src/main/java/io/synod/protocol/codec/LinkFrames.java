@@ -77,8 +77,8 @@ public final class LinkFrames {
     }
 
     /**
-     * The echo of a timestamp that this node sent earlier, or {@link #NO_ECHO}. The peer held the timestamp for a while
-     * before echoing it, and added that wait to the timestamp. So the wait does not count in the round trip.
+     * A timestamp that this node sent and the peer now echoes, or {@link #NO_ECHO}. The peer has added its own delay in
+     * answering, so that this delay does not count towards the round-trip time.
      */
     public int echoMicros() {
         return echoMicros;

@@ -385,7 +385,7 @@ final class MessageDecoder {
     }
 
     /**
-     * Reads a batch. Its length is limited because the receiver may have to pass the batch on in a message with more
+     * Reads a batch. The limit on its length leaves room for the receiver to pass the batch on in a message with more
      * fields.
      */
     private static Bytes batch(WireReader in, int length) {

@@ -113,11 +113,11 @@ public enum MessageType {
     }
 
     /**
-     * Returns whether a code is retired. A retired code belongs to a message that only earlier builds of protocol level
-     * 2 send. Receivers skip such a message instead of rejecting its datagram, because the datagram's other messages
-     * are valid. Level 3 reuses two retired codes, for {@link OwnSessions} and {@link ClockReading}. Older level-3
-     * builds do not know these two messages. Those builds still treat both codes as retired, so they skip the messages
-     * and accept the rest of the datagram.
+     * Returns whether a code is retired, which means that it belongs to a message that only earlier builds of protocol
+     * level 2 send. Receivers skip such a message and accept the rest of its datagram.
+     *
+     * <p>Level 3 reuses two retired codes, for {@link OwnSessions} and {@link ClockReading}. That way, older level-3
+     * builds, which do not know these two messages, skip them instead of rejecting the datagram.
      */
     static boolean isRetired(int code, int level) {
         return code >= RETIRED_FIRST && code <= RETIRED_LAST && (level < Levels.LINKS || ofCode(code) == null);

@@ -11,18 +11,21 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reassembles messages from fragments. A fragment is matched to its message by the message's hash and length and by the
- * chunk length. So the fragments of a retransmission fill the gaps of an earlier transmission, even if the
- * retransmission comes from another node. But a client's fragments are never combined with those of another sender. The
- * reason is that a client chooses its own bytes, so it could construct two different messages with the same 64-bit
- * hash. Not thread-safe.
+ * Reassembles messages from fragments. Not thread-safe.
  *
- * <p>The room for incomplete messages is bounded, both in their number and in bytes. An incomplete message counts
- * against the sender of its first fragment. All clients together may use half of the room, and each client a quarter.
- * When a new message does not fit, the reassembler drops an idle message, which is a message that has received no
- * fragment for a while. The reassembler prefers to drop an idle message that has the same sender as the new message. If
- * no message can be dropped, the new message is refused. So no sender can block other senders by filling the room. A
- * sender that exceeds its share still gets some of its messages completed.
+ * <p>Fragments belong together if they name the same message hash, message length and chunk length. So a retransmission
+ * fills the gaps of an earlier transmission, even if it comes from another node. Clients are the exception: a client
+ * could construct two different messages with the same 64-bit hash, so its fragments are never combined with another
+ * sender's.
+ *
+ * <p>The room for incomplete messages is bounded, both in messages and in bytes. Each message is charged to the sender
+ * of the first fragment to arrive. One client may use a quarter of the room, and all clients together half, so that
+ * clients cannot crowd out the cluster's nodes.
+ *
+ * <p>When a new message does not fit, the reassembler drops idle messages, which have received no fragment for a while.
+ * It begins with those of the same sender, and never drops a cluster node's message for a client's. If that does not
+ * make enough room, the new message is refused. Messages that are still arriving are kept, so even a sender that
+ * exceeds its share completes some of them.
  */
 public final class Reassembler {
 
@@ -43,9 +46,8 @@ public final class Reassembler {
     /**
      * Identifies an incomplete message.
      *
-     * @param client the client that sends the message. This field keeps a client's fragments apart from those of other
-     *     senders. The field is null if the sender is not a client, and then fragments from different nodes may be
-     *     combined
+     * @param client the sender if it is a client, which keeps each client's fragments apart; otherwise null, so that
+     *     fragments from different nodes are combined
      */
     private record Key(@Nullable NodeId client, long hash, int length, int chunkBytes) {}
 
@@ -68,9 +70,8 @@ public final class Reassembler {
     private static final long LIVE_NANOS = 1_000_000_000L;
 
     /**
-     * A message that has received no fragment for this long may be dropped to make room for a new message of the same
-     * sender. This time is shorter than {@link #LIVE_NANOS} because the sender may have given up the old message, and
-     * may be resending its contents in the new message, which has another hash.
+     * Replaces {@link #LIVE_NANOS} if the old and the new message have the same sender. The time is shorter because the
+     * sender may have abandoned the old message, and may be resending its contents in the new one.
      */
     private static final long OWN_LIVE_NANOS = 50_000_000L;
 
@@ -204,8 +205,9 @@ public final class Reassembler {
     }
 
     /**
-     * Returns whether {@code 1 / share} of the room is enough for a new message plus the incomplete messages that match
-     * {@code ofThem}. If no message matches, the new message always fits.
+     * Returns whether a group of senders stays within {@code 1 / share} of the room if it adds a message of
+     * {@code length} bytes. {@code ofThem} selects the group's incomplete messages. A group may always have one
+     * message, whatever its size.
      */
     private boolean fits(Predicate<Partial> ofThem, int length, int share) {
         int messages = 0;

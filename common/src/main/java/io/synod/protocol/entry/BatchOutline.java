@@ -49,8 +49,8 @@ public final class BatchOutline {
     }
 
     /**
-     * Returns whether the batch concerns a client. It does if it has values of the client's own sessions. A batch that
-     * holds anything other than values and a timestamp concerns every client.
+     * Returns whether the batch concerns the client whose sessions are {@code own}. It does if it has values of those
+     * sessions. A batch that holds anything other than values and a timestamp concerns every client.
      */
     public boolean concerns(List<SessionId> own) {
         for (int i = 0; i < own.size(); i++) {
@@ -70,14 +70,13 @@ public final class BatchOutline {
     }
 
     /**
-     * Returns the {@link Envelopes} for one client. A single {@link LogEntry.OtherSessions} entry replaces the blocks of
-     * all other sessions, at the place of the first such block. The timestamp is left out.
+     * Returns the {@link Envelopes} for one client. A single {@link LogEntry.OtherSessions} entry replaces the blocks
+     * of all other sessions, at the place of the first such block. The timestamp is left out.
      *
      * @param own the client's sessions
-     * @return null if the batch has no values of other sessions. The result is also null if the batch is malformed or
-     *     names a session id that no session can have. Finally, the result is null if the batch has an entry other than
-     *     values and a timestamp. The effect of such an entry depends on its place among the blocks, and the summary
-     *     would lose that order
+     * @return null if the batch has no values of other sessions, or cannot be summarized. To be summarized, a batch
+     *     must be well-formed, name only possible session ids, and hold only values and a timestamp. Any other entry
+     *     must keep its place among the blocks, which a summary would not preserve
      */
     public @Nullable Bytes envelopesFor(List<SessionId> own) {
         if (!hasOnlyValues || own.containsAll(sessions)) {

@@ -22,9 +22,8 @@ public final class EntryReader {
     private int leftOutBytes;
 
     /**
-     * The total length of omitted values that the remaining envelopes may still declare, in bytes. Each envelope
-     * declares the length of the values that it leaves out, and the sum of these lengths must not exceed the size of
-     * the largest batch.
+     * How many more bytes of values the envelopes may claim to have left out. Together they must not claim more than
+     * the largest batch can hold.
      */
     private int envelopedBytesLeft = ProtocolLimits.BATCH_BYTES_MAX;
 

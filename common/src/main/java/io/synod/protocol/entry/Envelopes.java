@@ -63,8 +63,8 @@ public final class Envelopes {
     }
 
     /**
-     * Returns whether the envelopes summarize any of a client's sessions as {@link LogEntry.OtherSessions}. Such
-     * envelopes do not show the client the outcomes of its values.
+     * Returns whether an {@link LogEntry.OtherSessions} summary includes any of the client's own sessions. If so, the
+     * client cannot learn the outcomes of its values from these envelopes.
      */
     public static boolean hideAny(Bytes envelopes, List<SessionId> own) {
         EntryReader reader = new EntryReader(envelopes, Levels.LINKS, true);

@@ -49,13 +49,11 @@ public sealed interface LogEntry {
     }
 
     /**
-     * A new membership, which takes effect from a later instance on (rule M1). A build that does not know this kind of
-     * entry stops reading the batch here. The membership is therefore the only entry of its batch, so that such a build
-     * still delivers the same values.
+     * A new membership, which takes effect from a later instance on (rule M1). This entry is alone in its batch,
+     * because a build that does not know this kind of entry stops reading here, and would miss any values after it.
      *
-     * @param distance how many instances after this entry the membership takes effect. The distance must be at least
-     *     the number of instances that a leader may have undecided at a time. The distance is
-     *     {@link Memberships#ALPHA}, or less in tests
+     * @param distance how many instances after this entry the membership takes effect. It is {@link Memberships#ALPHA},
+     *     or less in tests, and must be at least the number of instances that a leader may have undecided at a time
      * @param next the new membership
      */
     record Members(int distance, Membership next) implements LogEntry {
@@ -105,8 +103,8 @@ public sealed interface LogEntry {
 
     /**
      * The time at which the batch was first proposed, read from the clock that the leader keeps for the log (rule C1).
-     * A build that does not know this kind of entry stops reading the batch here. The timestamp is therefore the last
-     * entry of its batch, so that such a build still delivers the same values.
+     * This entry is the last in its batch, because a build that does not know this kind of entry stops reading here,
+     * and would miss any values after it.
      *
      * @param millis milliseconds since 1970
      */

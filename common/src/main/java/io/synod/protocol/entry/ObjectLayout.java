@@ -37,8 +37,8 @@ public final class ObjectLayout {
             Bytes.wrap(new byte[] {(byte) 0xB3, 0x1E, (byte) 0x97, 0x5C, 0x08, (byte) 0xE4, 0x62, 1});
 
     /**
-     * A flag in the byte that holds the length of the object's name. Client libraries that predate versioned objects
-     * skip a value in which this flag is set.
+     * The flag that makes a client library skip a value if the library predates versioned objects. It is set in the
+     * byte that holds the length of the object's name.
      */
     private static final int QUIET = 0x80;
 

@@ -3,10 +3,11 @@ package io.synod.protocol.entry;
 import io.synod.protocol.Bytes;
 
 /**
- * Handles idempotency keys that were submitted in quotes. The quoted key {@code "k"} is the same key as {@code k}, so
- * an entry stores the key without its quotes. But a log may already hold values whose stored key includes the quotes. A
- * learner must recognize duplicates of those values too, so it needs to know when to look up the quoted form as well.
- * Therefore, if a key came in quotes, the entry marks the key by putting the byte 0x01 in front of it.
+ * Marks idempotency keys that were submitted in quotes. {@code "k"} and {@code k} are the same key, so an entry stores
+ * the key without its quotes, and puts the byte 0x01 in front to say that it had quotes.
+ *
+ * <p>The mark is needed because a log may hold older values whose keys were stored with the quotes. It tells a learner
+ * to look up the quoted form as well, so that duplicates of those values are still recognized.
  */
 public final class QuotedKey {
 

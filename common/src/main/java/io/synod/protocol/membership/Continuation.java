@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a former log that a new log takes over. A new log continues a former log when the former log's acceptors
- * are lost, or when the former log was restored from a backup. The new log continues the numbering of the instances.
+ * The part of a former log that a new log takes over. A cluster begins a new log when its acceptors are lost, or when
+ * it is restored from a backup. Instance numbers carry on from the former log.
  *
  * @param log the former log
  * @param instance the last instance that is taken over, 1 or more
@@ -32,9 +32,8 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
     /**
      * Returns the continuation for a new log that takes over a cluster's present log up to {@code instance}.
      *
-     * @param log the id of the present log. If that log has delivered nothing yet, the id may be unknown or may name a
-     *     former log. In both cases, the new log skips the present log and directly continues the former log that
-     *     {@code own} names
+     * @param log the id of the present log. Until that log has delivered something, the caller may know no id, or only
+     *     the id of a former log. The new log then skips the present log, and continues {@code own.log()} directly
      * @param own the part of a former log that the present log took over; null if there is none
      */
     public static Continuation of(LogId log, long instance, @Nullable Continuation own) {
@@ -86,10 +85,11 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
     }
 
     /**
-     * Returns whether a position in a former log denotes the same place in the new log.
+     * Returns whether a reader's position in a former log is still valid in the new log. It is if everything before the
+     * position was taken over.
      *
-     * @param named the id of the position's log, as text
-     * @param next the first instance at or after the position
+     * @param named the id of the former log, as text
+     * @param next the first instance that begins at or after the position
      */
     public boolean includes(String named, long next) {
         long last = lastOf(former -> former.toString().equals(named));

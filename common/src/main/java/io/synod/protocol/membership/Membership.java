@@ -59,8 +59,10 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns membership 1, with which a log is formed. That membership has the configured members and the given
-     * storage ids. The ids are indexed by acceptor id.
+     * Returns membership 1, with which a log is formed. It consists of the configured members and the acceptors'
+     * storage ids.
+     *
+     * @param storageIds the storage ids, indexed by acceptor id
      */
     public Membership formed(List<StorageId> storageIds) {
         List<Member> formed = new ArrayList<>(acceptors.size());
@@ -85,9 +87,8 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
 
     /**
      * Returns whether this membership lets {@code store} vote as the given acceptor (rule M5). Normally the membership
-     * must list exactly that store. Membership 1 also admits any store of a later generation than the listed store. The
-     * reason is that under earlier builds, an acceptor that had lost the listed store could rejoin membership 1 with a
-     * new store.
+     * must list exactly that store. Membership 1 also admits a store of a later generation, because earlier builds let
+     * an acceptor rejoin with a new store without a change of members.
      */
     public boolean names(int acceptor, StorageId store) {
         StorageId member = storageIdOf(acceptor);
@@ -127,10 +128,9 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns a copy whose proposers and learners are those of a node's own configuration. This applies only to
-     * membership 1 of a cluster without replicas; any other membership is returned unchanged. When a log is formed, the
-     * nodes agree only on the acceptors. So until members change for the first time, each node uses the proposers and
-     * learners of its own configuration.
+     * Returns a copy with the proposers and learners of a node's own configuration. Each node uses its own until
+     * members change for the first time, because forming a log fixes only the acceptors. This applies only to
+     * membership 1 of a cluster without replicas; any other membership is returned unchanged.
      */
     public Membership withOwn(ClusterLayout own) {
         if (number != 1 || replicas || own.replicas()) {

@@ -127,9 +127,9 @@ public final class MembershipBytes {
             Membership read =
                     new Membership(number, level, replicas == 1, new Quorums(acceptors.size(), phase1, phase2),
                             trimQuorum, acceptors, proposers, learners);
-            // Nodes keep a set of acceptors as the bits of an int, so each acceptor id must have a bit there. From
-            // membership 2 on, nodes take their proposers and learners from the membership. So such a membership needs
-            // at least one proposer and one learner.
+            // Acceptor ids must be small enough for a set of acceptors to fit into the bits of an int. From membership
+            // 2 on, there must also be a proposer and a learner, because nodes no longer take these from their
+            // configuration.
             boolean usable = read.layout().acceptors() <= Quorums.ACCEPTORS_MAX
                     && (number <= 1 || !proposers.isEmpty() && !learners.isEmpty());
             return usable ? read : null;

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param put the nodes to add, or to move to another address. An acceptor that lost its store is listed here with its
  *     present address
  * @param removed the nodes to remove
- * @param phase1 the new size of a phase-1 quorum. Null keeps the present size, unless both present quorums are
- *     majorities. In that case, null means a majority of the new acceptors
+ * @param phase1 the new size of a phase-1 quorum. If both present quorums are majorities, null means a majority of the
+ *     resulting acceptors. Otherwise null keeps the present size
  * @param phase2 the new size of a phase-2 quorum; null has the same meaning as for {@code phase1}
  * @param level the new protocol level; null to keep the present level
  */
@@ -114,9 +114,9 @@ public record MembershipChange(
                 changes |= put(new Member(place.node.id(), StorageId.UNKNOWN, place.address, place.http), learners);
             }
             if (!changes && place.node.type().hosts(RoleType.ACCEPTOR)) {
-                // The acceptor is a member already, with this storage id. But the id may be outdated, because the
-                // acceptor may have lost that store a moment ago. The new membership would then list a lost store, so
-                // the whole change is refused.
+                // The acceptor is already a member with this store, as far as is known. But it may be named in the
+                // change because it has just lost the store, and has not yet reported the new one. Refuse the whole
+                // change rather than list a lost store in the new membership.
                 throw new RefusedException(
                         place.node + " is a member, with the store that it was heard with last: nothing would change");
             }

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A log's newest and previous membership, which are the only two that are still needed. The previous membership governs
- * the instances from {@code previousStart} to {@code start - 1}. A node that knows all decisions up to an instance also
- * knows the memberships of the next {@link #ALPHA} instances (Lamport, <em>Paxos Made Simple</em>, section 3).
+ * the instances from {@code previousStart} to {@code start - 1}. A change of members takes effect only after a delay,
+ * so a node that knows all decisions up to an instance also knows the memberships of the next {@link #ALPHA} instances
+ * (Lamport, <em>Paxos Made Simple</em>, section 3).
  *
  * @param logId the log; unknown until the node has learned of one
  * @param continues the former log that this log continues, for example after the loss of a quorum; unknown if there is
@@ -42,9 +43,9 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns the initial memberships of a newly formed log. If the log continues a former log, the hash that forms the
-     * new log's id also covers the former log's id and the last instance that was taken over. The first membership then
-     * starts after that instance.
+     * Returns the initial memberships of a newly formed log. If the log continues a former log, its first membership
+     * starts after the last instance taken over. That instance and the former log's id are then hashed into the new
+     * log's id.
      */
     public static Memberships formed(Membership first, @Nullable Continuation continuation) {
         if (continuation == null) {
@@ -116,15 +117,14 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns whether this log continues a former log in the way that a node's configuration says. Both the former
-     * log's id and the last instance taken over must match. After the second change of members, the memberships no
-     * longer record that instance, so only the former log's id is compared.
+     * Returns whether this log is the continuation that a node's configuration describes. Both the former log's id and
+     * the last instance taken over must match. After the second change of members, the memberships no longer record
+     * that instance, so only the former log's id is compared.
      */
     public boolean continuesAs(Continuation configured) {
         if (!continues.isKnown()) {
-            // An acceptor that rejoined under an earlier build forgot the id of the former log, and told other nodes
-            // that this log continues no log. So after such a rejoin, a missing id does not contradict the
-            // configuration.
+            // The former log's id may merely have been forgotten. Under earlier builds, an acceptor that rejoined lost
+            // that id, and then told other nodes that there was no former log.
             boolean mayBeForgotten = hasEarlierRejoin(newest) || previous != null && hasEarlierRejoin(previous);
             return mayBeForgotten && !configured.ends(logId);
         }
@@ -163,9 +163,9 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns the instance up to which the log is certainly decided, judging by these memberships alone. The result
-     * follows from rule M9: the leader proposed the newest membership only after all instances below the start of the
-     * previous membership were trimmed, and only decided instances are trimmed.
+     * Returns the instance up to which the log is certainly decided, judging by these memberships alone. Every instance
+     * before the start of the previous membership is decided. Those instances had to be trimmed before the leader could
+     * propose the newest membership (rule M9), and only decided instances are trimmed.
      */
     public long settled() {
         return previous == null ? takenOver() : previousStart - 1;

@@ -5,8 +5,8 @@ package io.synod.protocol.message;
  * address.
  *
  * <p>A node challenges each new incarnation (each start of a process) of a peer, and acts on no datagram from that
- * incarnation until the token comes back. So a datagram from a former incarnation or from a forged source causes
- * nothing but one small datagram in reply.
+ * incarnation until the token comes back. So a datagram from a former incarnation or a forged source has no effect,
+ * except that it triggers one small challenge.
  *
  * <p>A leader also sends a challenge as a <em>probe</em>, to find out whether a node runs at an address. A learner that
  * receives a probe returns the token and also sends a {@link Report}.
@@ -26,8 +26,8 @@ public record Challenge(long token) implements NodeMessage, LearnerMessage {
 
     /**
      * Returns whether a token belongs to a probe, which is the case if the token's upper 32 bits are zero. One in four
-     * billion ordinary tokens is mistaken for a probe's token. The mistake is harmless, because it only passes the
-     * message on to the roles. A learner then sends an extra {@link Report}, and the other roles ignore the message.
+     * billion ordinary tokens is mistaken for a probe's token. The mistake is harmless: the message then also reaches
+     * the node's roles, where a learner sends an extra {@link Report} and the other roles ignore it.
      */
     public static boolean isProbe(long token) {
         return token >>> Integer.SIZE == 0;

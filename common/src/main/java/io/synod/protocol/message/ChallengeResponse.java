@@ -16,9 +16,8 @@ public record ChallengeResponse(long token) implements NodeMessage, ProposerMess
     private static final long LEVEL_MASK = 0xFF;
 
     /**
-     * Returns the response by which a client announces the highest protocol level that it speaks. The level is sent as
-     * a challenge response because a level-2 build would reject a new type of message. Such a build simply ignores a
-     * response that it did not ask for.
+     * Returns the response by which a client announces the highest protocol level that it speaks. A challenge response
+     * is used because a level-2 build ignores an unsolicited response, but would reject a new type of message.
      */
     public static ChallengeResponse ofLevel(int highest) {
         return new ChallengeResponse(LEVEL_PREFIX | highest);

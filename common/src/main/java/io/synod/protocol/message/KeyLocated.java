@@ -21,8 +21,8 @@ public record KeyLocated(long instance, SessionId session, long number, long del
     public static final long NOWHERE = 0;
 
     /**
-     * The special digest that {@code value} holds if learners refused an atomic append, for example because a condition
-     * failed. If an append without an idempotency key succeeded, {@code value} is {@link Digest#NONE} instead.
+     * The digest in {@code value} that says that an atomic append was refused, for example because a condition failed.
+     * The success of an append without an idempotency key is reported as {@link Digest#NONE}.
      */
     public static final Digest CONFLICT = new Digest(0, 1);
 }

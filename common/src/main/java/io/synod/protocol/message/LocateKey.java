@@ -6,13 +6,12 @@ import io.synod.protocol.SessionId;
 
 /**
  * Client to learner: which value was delivered under this idempotency key, and at which position? The learner inside a
- * client does not keep the table of keys, so the client asks a configured learner. The client first waits until its own
- * value with that key is decided, and until all earlier values of its session are decided too. A learner does not
- * answer if it has not delivered the instance yet, or if it belongs to another log. The client then asks again, or asks
- * another learner.
+ * client does not keep the table of keys, so the client asks a configured learner. It asks once its own value with that
+ * key, and all earlier values of the session, are decided. A learner does not answer if it has not delivered the
+ * instance yet, or if it belongs to another log. The client then asks again, or asks another learner.
  *
  * @param logId the log
- * @param instance the instance at or before which the client's value and all earlier values of its session were decided
+ * @param instance the instance by which the client's value and all earlier values of its session were decided
  * @param session the value's session
  * @param number the value's number in its session, from 1
  * @param key the digest of the value's idempotency key

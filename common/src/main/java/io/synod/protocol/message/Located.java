@@ -13,6 +13,6 @@ import io.synod.protocol.SessionId;
  */
 public record Located(long instance, SessionId session, long number, int index) implements ClientMessage {
 
-    /** The index in an answer from a learner that does not know the index and never will. */
+    /** The value of {@code index} if the learner does not know the index and never will. */
     public static final int UNKNOWN = -1;
 }

@@ -4,10 +4,11 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 
 /**
- * Acceptor to learner: the answer to a {@link ReadQuestion}, given at once from memory. If any learner delivered an
- * instance before the question was asked, a phase-2 quorum has accepted that instance. With N acceptors and phase-2
- * quorums of size q2, any N - q2 + 1 answers include an answer from that quorum. So the highest instance in those
- * answers is at or above the delivered instance.
+ * Acceptor to learner: the answer to a {@link ReadQuestion}, given at once from memory.
+ *
+ * <p>With N acceptors and phase-2 quorums of size q2, N - q2 + 1 answers are enough for a linearizable read. Suppose
+ * that some learner delivered an instance before the question was asked. Then q2 acceptors have accepted that instance,
+ * and at least one of them is among those that answered. So at least one answer names that instance or a higher one.
  *
  * @param number the number of the question
  * @param logId the acceptor's log

@@ -4,14 +4,14 @@ import io.synod.protocol.LogId;
 import java.util.List;
 
 /**
- * Learner to acceptors: trim the instances up to {@code instance}, but trim an instance only if enough learners (the
- * trim quorum) have stored it. Only a learner that is allowed to trim sends this request.
+ * Learner to acceptors: trim the instances up to {@code instance}, as far as enough learners (the trim quorum) have
+ * stored them. Only a learner that is allowed to trim sends this request.
  *
  * @param logId the log that is to be trimmed
  * @param instance the highest instance to trim; with 0, the request merely asks for the acceptor's trim state
  * @param excluded the ids of learners that the acceptor is not to wait for
- * @param goneNanos how long an excluded learner must have been silent. If an acceptor has heard the learner more
- *     recently, the acceptor still waits for that learner
+ * @param goneNanos how long a learner in {@code excluded} must have been silent before the acceptor stops waiting for
+ *     it
  */
 public record TrimRequest(LogId logId, long instance, List<Integer> excluded, long goneNanos)
         implements AcceptorMessage {

@@ -15,9 +15,8 @@ import javax.crypto.spec.GCMParameterSpec;
  * after the header is encrypted. The tag covers the encrypted bytes, the header and the identity of the receiver, so no
  * other node can open the datagram. Not thread-safe.
  *
- * <p>The nonce is the datagram's sequence number. Random 96-bit nonces would not be safe: because they may collide, a
- * key may be used with them for at most 2^32 datagrams (NIST SP 800-38D, section 8.3). At 100,000 datagrams a second,
- * that limit is reached in half a day.
+ * <p>The nonce is the datagram's sequence number. Random 96-bit nonces can collide, so they would limit a key to 2^32
+ * datagrams (NIST SP 800-38D, section 8.3). At 100,000 datagrams a second, that limit is reached in half a day.
  */
 public final class DatagramCipher {
 

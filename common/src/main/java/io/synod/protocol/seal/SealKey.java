@@ -70,7 +70,7 @@ public final class SealKey {
                 return id;
             }
         } catch (NumberFormatException e) {
-            // The exception below covers this case too.
+            // Fall through to the exception below.
         }
         throw new IllegalArgumentException(
                 "the id of a key, its first word, is a number from " + ID_MIN + " to " + ID_MAX);

@@ -10,9 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the keys of a sender's incarnation from a {@link SealKey} (HKDF-SHA256, RFC 5869). There is one key for each
- * epoch. An epoch is a range of 2^23 sequence numbers. The incarnation is an input of the derivation, and each
- * incarnation gives every datagram a new sequence number, which serves as the nonce. So no nonce is used twice under
- * one key, even after a restart.
+ * epoch. An epoch is a range of 2^23 sequence numbers. No nonce is used twice under one key: the nonce is the sequence
+ * number, which an incarnation never repeats, and a restarted sender has a new incarnation and thus new keys.
  *
  * <p>There are two families of keys. The keys for datagrams between the cluster's nodes can be derived only from a
  * cluster key. The keys for datagrams to and from clients can also be derived from the client key. Not thread-safe.

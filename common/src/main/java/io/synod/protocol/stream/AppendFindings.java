@@ -7,9 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The result of checking an append against the whole log. A learner checks the append's conditions and moves. A move
- * changes the stored position of a consumer. The check covers every value that was delivered before the learner was
- * asked to check.
+ * A learner's findings when it checks the conditions and moves of an {@link AtomicAppend} against the whole log. A move
+ * changes the stored position of a consumer. The check covers every value that was delivered before the request.
  *
  * @param conditions one finding for each condition, in the order of the conditions
  * @param consumers for each move, the present position of its consumer; {@link Place#NOWHERE} if the consumer does not
@@ -20,7 +19,9 @@ public record AppendFindings(LogId log, List<Finding> conditions, List<Place> co
 
     /** The result of checking one condition. The ordinals are used as wire codes. */
     public enum Kind {
-        /** The stream has no value from the position in the condition up to {@link Finding#place}. */
+        /**
+         * The stream has no value between the condition's position and {@link Finding#place}, where the search ended.
+         */
         UNCHANGED,
         /** The stream has changed since the position in the condition: it has a value at {@link Finding#place}. */
         CHANGED,

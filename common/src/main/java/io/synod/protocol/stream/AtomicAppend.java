@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>the number of conditions (1 byte), then each condition as a name and a place.
  * </ol>
  *
- * @param hasKey whether the append's key is an idempotency key. Otherwise the key is a dummy. A client asks a learner
- *     about each value that has a key, so the dummy makes the client find out whether the append succeeded
+ * @param hasKey whether the append's key is an idempotency key. Otherwise the key is a dummy, whose purpose is to make
+ *     the client ask a learner whether the append succeeded. A client asks about every value that has a key
  * @param values the labeled values, each preceded by its length, as in the body of a block of values
  */
 public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves, List<Condition> conditions) {
@@ -125,8 +125,8 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
     }
 
     /**
-     * Returns the digest that distinguishes this append from another append with the same key. The digest leaves the
-     * conditions out (rule T4).
+     * Returns the digest by which learners tell a repeat of this append from a different append with the same key. It
+     * does not cover the conditions, so a repeat may have other conditions (rule T4).
      */
     public Digest identity() {
         return hasKey ? Digest.of(withConditions(List.of()).toBytes()) : Digest.NONE;

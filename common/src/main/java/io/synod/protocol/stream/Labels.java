@@ -29,8 +29,9 @@ public record Labels(List<String> streams, Map<String, String> headers) {
     }
 
     /**
-     * Returns a value with these labels attached, in the form in which it is submitted. If there are no labels, the
-     * value is returned unchanged, unless it happens to begin with the mark of a labeled value.
+     * Returns a value with these labels attached, in the form in which it is submitted. A value without labels is
+     * normally returned unchanged. But if it happens to begin with the mark of a labeled value, it is encoded with
+     * empty labels, so that readers do not misinterpret it.
      *
      * @throws IllegalArgumentException if the labels exceed a limit. The exception's message names the limit
      */

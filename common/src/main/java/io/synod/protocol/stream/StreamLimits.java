@@ -23,8 +23,8 @@ public final class StreamLimits {
     public static final int CONSUMERS_MAX = 4_096;
 
     /**
-     * The most streams for which learners remember the position of the last value. If the log's limit on idempotency
-     * keys is lower, that limit applies instead (rule T5).
+     * How many streams a learner remembers at most, each with the position of its last value. If the log's limit on
+     * idempotency keys is lower, that limit applies instead (rule T5).
      */
     public static final int REMEMBERED_STREAMS = 262_144;
 
