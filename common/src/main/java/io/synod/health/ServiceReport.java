@@ -192,8 +192,8 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
     }
 
     /**
-     * Returns whether the acceptor has the status OUT and meets at least one of two conditions: it reports a remedy
-     * that an operator can apply, or it is at the given stage of a rejoin.
+     * Returns whether the acceptor is OUT, and either reports a remedy for an operator to apply or is at the given
+     * stage of a rejoin.
      */
     private boolean isOutAt(String stage) {
         return status().equals("OUT") && (!view.text(ACCEPTOR + "rejoin/remedy").equals("NONE")

@@ -42,8 +42,8 @@ final class AcceptorTracker {
         boolean registered;
         long spokeNanos;
         /**
-         * The time of the first vote by another acceptor since this acceptor's last vote; {@link #NEVER} if no other
-         * acceptor has voted since.
+         * Since when this acceptor has failed to vote while others voted; {@link #NEVER} if no other acceptor has voted
+         * since its last vote.
          */
         long missedSinceNanos = NEVER;
         long registerSentNanos;
@@ -62,9 +62,8 @@ final class AcceptorTracker {
     /** The highest watermark in the heartbeats that leaders of this learner's log have sent. */
     private long heartbeatWatermark;
     /**
-     * The highest trim point reported by any acceptor that is not a member. Members are the acceptors that decide this
-     * learner's next instance. A learner that is behind may no longer hear any member. Then only a non-member can tell
-     * the learner that its next instance is trimmed.
+     * The highest trim point of the acceptors outside the membership that decides the next instance. A learner that is
+     * behind may hear only such acceptors, so only they can tell it that its next instance is trimmed.
      */
     private long trimmedElsewhere;
     private long votedNanos;
@@ -136,9 +135,8 @@ final class AcceptorTracker {
     }
 
     /**
-     * Sets the client's sessions, which the learner inside that client lists for the acceptors with each registration.
-     * If the sessions have changed, the learner registers again at once. If the sessions do not fit into one message,
-     * the learner sends an empty list.
+     * Sets the client's sessions. The learner sends this list to the acceptors with each registration, and registers
+     * again at once if the list has changed. If the sessions do not fit into one message, it sends an empty list.
      */
     void nameSessions(List<SessionId> sessions, long nowNanos) {
         List<SessionId> named = sessions.size() <= OwnSessions.SESSIONS_MAX ? sessions : List.of();
@@ -198,8 +196,8 @@ final class AcceptorTracker {
     }
 
     /**
-     * Records an acceptor's trim point. The trim point belongs to the log whose id the acceptor sent last. If that is
-     * not this learner's log, the trim point is kept, but counts only if this learner later joins that log.
+     * Records an acceptor's trim point. If the acceptor last reported the id of another log, the trim point counts only
+     * once this learner joins that log.
      */
     void onTrimPoint(int acceptor, long named) {
         State state = states[acceptor];

@@ -25,9 +25,9 @@ final class DeliveredChanges {
     }
 
     /**
-     * Applies the collected changes to the known memberships and returns the result. Changes that the result includes
-     * are forgotten. A change is skipped if it was decided before the newest membership took effect. Such a change is
-     * either void (it never takes effect), or was taken over from a former log (rule M9).
+     * Applies the collected changes to the known memberships and returns the result. Each applied change is removed
+     * from the collection. A change is skipped if it was decided before the newest membership took effect. Such a
+     * change is either void (it never takes effect), or was taken over from a former log (rule M9).
      */
     Memberships addTo(Memberships known) {
         Memberships all = known;
@@ -54,9 +54,9 @@ final class DeliveredChanges {
     }
 
     /**
-     * Whether a snapshot may be taken after an instance. No snapshot is allowed until the newest change of members
-     * takes effect. Until then, this learner may be the only node that remembers the change. A restart replays only the
-     * log after the last snapshot, so the change must stay in that part of the log.
+     * Whether a snapshot may be taken after an instance. Snapshots must wait until the newest change of members takes
+     * effect, because until then this learner may be the only node that remembers the change. A restart replays only
+     * the log after the last snapshot, so a snapshot taken too soon would make the learner forget the change.
      */
     boolean allowSnapshot(long instance) {
         return instance >= start;

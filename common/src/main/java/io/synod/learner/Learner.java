@@ -315,9 +315,9 @@ public final class Learner implements Role {
     }
 
     /**
-     * Records that part of the store is unreadable. The learner continues, but from now on holds only the instances
-     * before the damage. It takes a new storage id with a higher generation number, and reports the lower position
-     * under that id. That report cancels the learner's earlier reports.
+     * Records that part of the store is unreadable. The learner continues, but only the instances before the damage
+     * still count as durable. If its durable position falls as a result, it reports the lower position under a new
+     * storage id of a higher generation, which cancels its earlier reports.
      *
      * @param drawn a random number for the new storage id
      */
@@ -335,8 +335,8 @@ public final class Learner implements Role {
     }
 
     /**
-     * Decodes a peer's snapshot for {@link #restore}. Any thread may call this, so that the event loop is not blocked.
-     * Decoding a snapshot with two million keys takes longer than the leader timeout.
+     * Decodes a peer's snapshot for {@link #restore}. Any thread may call this. Avoid the event loop's thread, because
+     * decoding a snapshot with two million keys takes longer than the leader timeout.
      *
      * @throws IllegalArgumentException if the snapshot is damaged or of another format
      */
@@ -402,7 +402,7 @@ public final class Learner implements Role {
      * A {@link ReadPoint} follows when this learner has delivered all those instances. No {@code ReadPoint} follows if
      * the learner stops first, or too few acceptors answer.
      *
-     * @return the question number that the {@link ReadPoint} for this read will carry
+     * @return a number that identifies the {@link ReadPoint} for this read
      */
     public long askReadPoint() {
         return readQuestions.ask();
@@ -590,9 +590,9 @@ public final class Learner implements Role {
         while (delivery.hasRoom() && window.isReady(window.next())) {
             Bytes envelopes = window.nextEnvelopes();
             if (envelopes != null && Envelopes.hideAny(envelopes, delivery.state().sessions().ids())) {
-                // The acceptor did not know all of this client's sessions, so it summarized some of this client's
-                // blocks as other clients' blocks. Drop the envelopes, so that they are requested again. Resent
-                // envelopes are never summarized.
+                // The acceptor did not know all of this client's sessions, so it mistook some of the client's blocks
+                // for foreign ones and sent only a summary of them. Drop the envelopes, so that they are requested
+                // again. Resent envelopes are never summarized.
                 window.dropEnvelopes();
                 acceptors.registerAgain(nowNanos);
                 break;

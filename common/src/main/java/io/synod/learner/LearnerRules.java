@@ -44,7 +44,9 @@ class LearnerRules {
         return checksum == decidedChecksum;
     }
 
-    /** Returns the number below which values of a session are duplicates (rule S8). */
+    /**
+     * Returns a session's lowest value number that is still new. Values with lower numbers are duplicates (rule S8).
+     */
     long firstNew(long next) {
         return next;
     }
@@ -78,7 +80,7 @@ class LearnerRules {
         return sessions;
     }
 
-    /** Returns the idempotency keys that a learner restores from a snapshot, which are all of them (rule S8). */
+    /** Returns the idempotency keys that a learner restores from a snapshot. It restores them all (rule S8). */
     List<RememberedKeys.Remembered> restoredKeys(List<RememberedKeys.Remembered> keys) {
         return keys;
     }
@@ -115,9 +117,9 @@ class LearnerRules {
     }
 
     /**
-     * Returns the number of the question whose answers a new read must wait for (see {@link ReadQuestions}). That is
-     * always the next question, because acceptors may have answered the question in progress before the read began
-     * (rule M12).
+     * Returns the number of the question to the acceptors that will serve a new read (see {@link ReadQuestions}). A
+     * read always waits for the next question, because answers to the current one may be older than the read (rule
+     * M12).
      *
      * @param newest the number of the newest question that was sent
      */
@@ -150,9 +152,8 @@ class LearnerRules {
     }
 
     /**
-     * Returns the stream table's new floor after the table has forgotten a stream. The floor is the highest position at
-     * which a forgotten stream may have a value. So the floor rises to {@code dropped}, the position of that stream's
-     * last value (rule T5).
+     * Returns the {@link StreamTable}'s floor after the table forgets a stream whose last value is at {@code dropped}.
+     * No forgotten stream may have a value above the floor, so the floor rises to {@code dropped} (rule T5).
      */
     Place floorAfter(Place floor, Place dropped) {
         return dropped;
@@ -201,7 +202,7 @@ class LearnerRules {
      * Returns how many values of a successful append are delivered. All values are delivered, however small the
      * session's window is, because the whole append takes only one number in its session (rule T2).
      *
-     * @param window how many numbers the append's session may have outstanding
+     * @param window the session's window: how many value numbers it may have outstanding
      */
     int valuesDelivered(int values, int window) {
         return values;

@@ -60,9 +60,8 @@ public record LearnerSettings(
      * When a learner asks acceptors to trim.
      *
      * @param allowed whether this learner may ask at all
-     * @param everyInstances after how many delivered instances the learner asks for a trim automatically
-     * @param everyBytes after how many delivered bytes the learner asks for a trim automatically, if this limit is
-     *     reached before {@code everyInstances}
+     * @param everyInstances the learner asks for a trim each time it has delivered this many instances
+     * @param everyBytes the learner asks sooner if it has delivered this many bytes
      * @param slackInstances how many of the newest instances the learner leaves untrimmed, so that the learners inside
      *     clients can still get those instances
      * @param goneNanos how long another learner must have been silent before acceptors may stop waiting for it
@@ -105,9 +104,8 @@ public record LearnerSettings(
      * How the delivered log is stored.
      *
      * @param durable whether the service stores the log; if not, every delivered instance counts as durable
-     * @param snapshotInstances after how many delivered instances a snapshot is taken
-     * @param snapshotBytes after how many delivered bytes a snapshot is taken, if this limit is reached before
-     *     {@code snapshotInstances}
+     * @param snapshotInstances a snapshot is taken each time this many instances have been delivered
+     * @param snapshotBytes a snapshot is taken sooner if this many bytes have been delivered
      * @param snapshotSliceBytes how many bytes of a snapshot are written in a round; delivery waits until the snapshot
      *     is complete
      * @param unstoredInstancesMax delivery waits while this many instances are delivered but not stored

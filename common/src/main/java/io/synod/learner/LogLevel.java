@@ -8,8 +8,8 @@ import io.synod.protocol.entry.LogEntry;
 /**
  * The protocol level at which each instance is read (rule M18). The level follows from the log alone, so it is the same
  * whether an instance is delivered, replayed from a store or taken from a peer. The level never falls. A change of
- * members that never takes effect is called void. Even a void change can raise the level, because a learner that starts
- * from a snapshot cannot tell which changes are void. Immutable.
+ * members can raise it, even a void change (one whose membership never takes effect). Void changes count because a
+ * learner that starts from a snapshot cannot tell them from valid ones. Immutable.
  *
  * @param present the level of the instance that was applied last
  * @param next the level that a change of members has announced for later instances; equal to {@code present} if no

@@ -43,8 +43,8 @@ final class PeerCatchUp {
     }
 
     /**
-     * Checks whether the acceptors can supply the next instance. The check is skipped if nothing has changed since the
-     * last check.
+     * Updates {@link #isNeeded} by checking whether the acceptors can still supply the next instance, and outputs a
+     * notice if the answer has changed. Does nothing unless a check is due ({@link #checkSoon}).
      *
      * @return false if the learner cannot continue, because the acceptors cannot supply the instance and catching up is
      *     turned off
@@ -100,10 +100,9 @@ final class PeerCatchUp {
     }
 
     /**
-     * Whether an acceptor may still send its vote. The learner normally stops expecting the vote after many unanswered
-     * requests. A configured learner then turns to a peer, and the learner inside a client restarts at the end of the
-     * log. But if catching up is turned off, a configured learner has no such alternative. It keeps expecting the vote
-     * for as long as the acceptor is silent.
+     * Whether an acceptor may still send its vote. After many unanswered requests the learner gives up on the vote: a
+     * configured learner turns to a peer, and the learner inside a client restarts at the end of the log. A configured
+     * learner with catching up turned off can do neither, so it keeps waiting for a silent acceptor to come back.
      */
     private boolean maySendVote(int acceptor, long nowNanos) {
         return !(repair.hasAskedOften() && (hasOtherSource() || acceptors.speaks(acceptor, nowNanos)));

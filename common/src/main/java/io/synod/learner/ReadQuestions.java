@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out how far this learner must deliver before it may answer a read (rules M11 to M13). The learner sends the
- * acceptors a <i>question</i>, and each answers with the highest instance that it has accepted. If an instance was
- * delivered anywhere, then a phase-2 quorum (q2 of the N acceptors) has accepted it. Any N - q2 + 1 acceptors include a
- * member of that quorum, so the highest of their answers is at or above that instance. If more acceptors answer, a read
- * uses only the N - q2 + 1 lowest answers. The reason is that an acceptor may answer with an instance that is never
- * decided, and then die. A read that waited for that instance would never finish. No leader, lease or clock is
- * involved. One question is in progress at a time, and it serves all reads that began before the question was first
- * sent.
+ * acceptors a <i>question</i>, and each answers with the highest instance that it has accepted.
+ *
+ * <p>If an instance was delivered anywhere, then a phase-2 quorum (q2 of the N acceptors) has accepted it. Any
+ * N - q2 + 1 acceptors include a member of that quorum, so the highest of their answers is at or above that instance.
+ * If more acceptors answer, a read uses only the N - q2 + 1 lowest answers, because an acceptor may answer with an
+ * instance that is never decided, and then die. A read that waited for that instance would never finish.
+ *
+ * <p>No leader, lease or clock is involved. One question is in progress at a time, and it serves all reads that began
+ * before the question was first sent.
  */
 final class ReadQuestions {
 

@@ -71,10 +71,10 @@ final class RememberedKeys {
     }
 
     /**
-     * Returns the digest of an entry's key, without quotes. The log may already hold a value whose key was stored with
-     * its quotes included (see {@link QuotedKey}). So if the entry's key came in quotes, this method looks for such a
-     * value. If such a value exists, the table remembers the value from then on under the unquoted key, and marks that
-     * key as used in this instance.
+     * Returns the digest of an entry's key, without quotes. The log may hold an earlier value whose key was stored with
+     * its quotes (see {@link QuotedKey}), and duplicates of that value must be recognized too. So if the entry's key
+     * came in quotes and only the quoted form is remembered, this method moves that record to the unquoted key, and
+     * marks it as used in this instance.
      */
     Digest named(Bytes key, long instance) {
         Digest bare = Digest.of(QuotedKey.bare(key));

@@ -76,9 +76,8 @@ final class Repair {
     }
 
     /**
-     * Sets the proposers that are asked to propose instances again. The proposers may belong to a newer membership than
-     * those instances do. That works because the leader of a newer membership can still propose earlier instances to
-     * the former acceptors.
+     * Sets the proposers that are asked to propose instances again. They may belong to a newer membership than the
+     * instances, because a new membership's leader can still propose earlier instances to the former acceptors.
      */
     void askProposers(List<NodeId> newProposers) {
         proposers = newProposers;
@@ -167,9 +166,9 @@ final class Repair {
     private void headCame(long next, long nowNanos) {
         long blockedNanos = nowNanos - headSinceNanos;
         needlessNanos -= needlessNanos / 16;
-        // If the instance was missing for longer than a reply takes, then its messages were lost. The instance arrived
-        // only because another learner asked for it. Such a delay says nothing about how long to wait before a request,
-        // so it is not sampled.
+        // Sample only gaps that closed by themselves. If a gap lasted longer than a reply takes, its messages were
+        // lost, and the instance arrived only because another learner asked for it. Such a delay says nothing about how
+        // long to wait before a request.
         if (attempts == 0 && head > askedLast && blockedNanos <= replyWaitNanos()) {
             blockedTime.onSample(blockedNanos);
         } else if (attempts == 1) {
@@ -270,10 +269,10 @@ final class Repair {
     }
 
     /**
-     * Asks the proposers to propose instances again. The request covers only instances up to the watermark, which are
-     * known to be decided. It is needed if the learner has a vote from every acceptor that it hears, and still no
-     * ballot has a quorum. That happens if an acceptor is down, or if the votes are split between two ballots. After
-     * {@link #ATTEMPTS_UNTIL_REPROPOSE} attempts at repair, the learner asks even if some of those votes are missing.
+     * Asks the proposers to propose decided instances again if the learner cannot collect a quorum of votes for them.
+     * That happens if an acceptor is down, or if the votes are split between two ballots. The learner asks once every
+     * acceptor that it hears has voted, or else after {@link #ATTEMPTS_UNTIL_REPROPOSE} attempts at repair. The request
+     * ends at the watermark at the latest, so that it covers only instances known to be decided.
      */
     private void repropose(long nowNanos, Effects effects) {
         long end = head;

@@ -50,9 +50,9 @@ final class Session {
     long bufferedSince;
 
     /**
-     * Inside a client, {@link SessionTable} keeps a running total of the bytes that decided blocks could take in
-     * buffers. This field holds that total as it was before the instance {@link #bufferedSince}. The growth of the
-     * total since then is an upper bound on the bytes that all sessions have added to their buffers.
+     * The value of the running total {@code SessionTable.sessionsCost} just before the instance {@link #bufferedSince};
+     * used only inside a client. The total's growth since then is an upper bound on the bytes that all sessions have
+     * buffered while this session has been waiting.
      */
     long sessionsCostThen;
 

@@ -19,9 +19,9 @@ public record SessionEnded(SessionId session, Reason reason, boolean certain) im
         /** Too many instances passed since the session was last used. */
         EXPIRED,
         /**
-         * The session table was full and this session had been idle for longest, or too many values were buffered. The
-         * learner inside a client cannot observe either cause. It reports this reason as soon as other learners may
-         * have evicted the session.
+         * The session was dropped to make room. Either it was the longest-idle session in a full table, or too many
+         * values were buffered. The learner inside a client cannot observe either cause, so it reports this reason as
+         * soon as other learners may have evicted the session.
          */
         EVICTED
     }

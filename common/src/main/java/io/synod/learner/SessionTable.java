@@ -43,9 +43,9 @@ final class SessionTable {
     }
 
     /**
-     * Determines when a client renews a session to protect it against eviction from a full table. Only an
-     * {@code OpenSession} entry can cause such an eviction. So the client does not renew for this reason until
-     * {@code sessionsMax / OPENINGS_DIVISOR} of these entries have been decided since the session's last use.
+     * Delays renewals while few sessions are being opened, since a full table evicts a session only to open another. A
+     * client renews a session against eviction only after {@code sessionsMax / OPENINGS_DIVISOR} {@code OpenSession}
+     * entries have been decided since the session's last use.
      */
     private static final int OPENINGS_DIVISOR = 8;
 
@@ -75,8 +75,8 @@ final class SessionTable {
     private SessionLimits limits;
     private long bufferedCost;
     /**
-     * A running total over all decided blocks of values. Each block adds the most bytes that it could take in a buffer.
-     * The total is kept only inside a client.
+     * An upper bound on the buffer space that all blocks decided so far could take, in bytes. It is kept only inside a
+     * client, for {@link #giveUpWaiting}.
      */
     private long sessionsCost;
     /** The value of {@link #sessionsCost} before the instance that is being applied. */
@@ -383,10 +383,10 @@ final class SessionTable {
     }
 
     /**
-     * Returns whether a session's buffer might be over its limit at learners that receive whole blocks. A client may
-     * receive only envelopes (blocks without the bytes of their values), so the missing bytes are added here. Envelopes
-     * do not give the length of each value. So near the limit, the client cannot tell which part of a block the other
-     * learners buffer.
+     * Returns whether a block might overflow the session's buffer at other learners, in which case the client must give
+     * up the session. Those learners buffer whole blocks, while a client may get only envelopes (blocks without the
+     * bytes of their values). Envelopes do not give the length of each value, so the client cannot tell which values of
+     * an overflowing block the other learners keep.
      */
     private static boolean mayExceedBuffered(Session session, LogEntry.Values values) {
         long leftOutBytes = session.leftOutBytes();
@@ -439,7 +439,7 @@ final class SessionTable {
      */
     private void judge(AtomicAppend append, LogEntry.Values single, Digest key) {
         if (streams == null) {
-            // No stream is remembered yet, so any stream may have a value just before this position.
+            // The new table knows nothing of earlier values, so its floor is the position just before this append.
             streams = new StreamTable(new Place(instance, index - 1), limits, rules);
         }
         StreamTable table = streams;
@@ -529,10 +529,9 @@ final class SessionTable {
 
     /**
      * Gives up each of the client's sessions that other learners may have ended for lack of buffer space. The client
-     * does not see the buffers of other sessions. But learners end only the session whose buffered values have waited
-     * longest. When they end a session, all buffered blocks were therefore decided since that session began to wait. So
-     * the client adds up the sizes of the blocks that were decided in that time. The session is safe until that sum
-     * exceeds the limit that all sessions share.
+     * cannot see the buffers of other sessions, so it uses an upper bound. Learners always end the session that has
+     * waited longest, which means that everything in their buffers was decided during its wait. A session is therefore
+     * safe as long as the blocks decided during its wait fit within the limit that all sessions share.
      */
     private void giveUpWaiting() {
         while (!waiting.isEmpty() && rules.exceedsBuffered(sessionsCost - waiting.first().sessionsCostThen)) {
@@ -598,11 +597,10 @@ final class SessionTable {
     }
 
     /**
-     * Asks the client to renew each session that is halfway to expiring, or halfway to being dropped from a full table.
-     * A full table drops a session only when a new session is opened. So a renewal for the second reason also requires
-     * that enough sessions were opened since this session's last use ({@link #OPENINGS_DIVISOR}). Without this
-     * condition, idle sessions would trigger each other's renewals for ever, because each renewal counts as a use and
-     * moves the other sessions closer to being dropped.
+     * Asks the client to renew each session that is halfway to expiry, or halfway to eviction from a full table. The
+     * risk of eviction counts only once enough new sessions have been opened ({@link #OPENINGS_DIVISOR}), since a full
+     * table evicts only to open a session. Otherwise idle sessions would trigger each other's renewals for ever: each
+     * renewal counts as a use, and moves the other sessions closer to eviction.
      */
     private void askRenewals() {
         for (Session session : byIdleness) {

@@ -6,11 +6,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 
 /**
- * For each session of this client, counts how many distinct other sessions were used since that session's last use. The
- * learner inside a client does not know the full session table. But a table that has room for n sessions can evict a
- * session only if n - 1 other sessions were used in the instance of that session's last use, or later. The order of
- * uses within one instance does not matter, because among equally idle sessions the table evicts the session with the
- * lowest id.
+ * Lets a client tell whether its sessions may have been evicted, although it does not know the full session table. A
+ * table with room for n sessions can evict a session only after n - 1 others have been used at least as recently. So
+ * for each of the client's sessions, this class counts those other sessions. All uses within one instance count as
+ * equally recent, because the table breaks such ties by evicting the lowest id.
  */
 final class SessionUses {
 
@@ -32,7 +31,7 @@ final class SessionUses {
         usedInInstance = 0;
     }
 
-    /** Records a decided {@code OpenSession} entry, by incrementing the count in each of this client's sessions. */
+    /** Counts a decided {@code OpenSession} entry in {@link Session#openedSince} of each of this client's sessions. */
     void opening(Collection<Session> own) {
         for (Session mine : own) {
             mine.openedSince++;

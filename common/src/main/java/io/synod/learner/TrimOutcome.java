@@ -44,9 +44,9 @@ public record TrimOutcome(
          */
         TRIMMED,
         /**
-         * Too few learners hold the instance durably so far; the required number is called the trim quorum. If this
-         * learner had already delivered the instance at the time of the request, the acceptors will trim the instance
-         * by themselves once that quorum holds it. Otherwise this learner did not ask the acceptors to trim.
+         * Too few learners (fewer than the trim quorum) hold the instance durably so far. The acceptors will trim it
+         * without a further request once enough learners hold it. The exception is an instance that this learner had
+         * not delivered at the time of the call: such a request is not passed on to the acceptors.
          */
         BLOCKED,
         /** Too few acceptors answered in time. */

@@ -16,8 +16,8 @@ import java.util.TreeSet;
 /**
  * Asks acceptors to trim. It asks automatically after a number of instances or bytes, and when an acceptor is nearly
  * full. It also passes on the requests of {@link Learner#requestTrim}, and outputs a {@link TrimOutcome} for each
- * request. A request cannot lose data, because acceptors trim an instance only when enough learners (the trim quorum)
- * hold it durably (rule S9).
+ * request. No request can cause data loss, because acceptors trim an instance only when enough learners (the trim
+ * quorum) hold it durably (rule S9).
  */
 final class TrimRequester {
 
@@ -151,8 +151,8 @@ final class TrimRequester {
     }
 
     /**
-     * Records an acceptor's trim point. If another learner asked for the trim, this learner acts as if the request had
-     * been its own. It starts counting the instances and bytes for its next request from 0 again.
+     * Records an acceptor's trim point. A trim that another learner requested makes this learner's pending automatic
+     * request needless. This learner then drops that request, and restarts its count of instances and bytes.
      */
     void onTrimPoint(long trimPoint, long delivered) {
         if (trimPoint > Math.max(target, trimmed)) {
@@ -207,9 +207,9 @@ final class TrimRequester {
     }
 
     /**
-     * Starts a trim that a caller has requested. If this learner has not delivered the instance yet, acceptors are not
-     * asked to trim it. A request for a future instance might stay in force for a long time. Meanwhile acceptors would
-     * trim each new instance as soon as learners hold it. The learners inside clients would then miss instances.
+     * Starts a trim that a caller has requested. Acceptors are asked to trim only if this learner has already delivered
+     * the instance. A request for a future instance could stay in force for a long time, and make acceptors trim each
+     * new instance as soon as the configured learners hold it. The learners inside clients would then miss instances.
      *
      * @param gone the learners that acceptors should not wait for. If any acceptor excludes such a learner, all later
      *     requests name that learner too, until the learner sends a report
@@ -239,9 +239,9 @@ final class TrimRequester {
     }
 
     /**
-     * Repeats the trim request to an acceptor that has restarted and so has forgotten the request. The request is
-     * repeated until the acceptor excludes the same learners as before. The acceptor excludes them only after they have
-     * been silent for long enough.
+     * Repeats the trim request to an acceptor that has restarted and so has forgotten it. The repeats continue until
+     * the acceptor excludes the same learners as before, which it does only after they have been silent for long
+     * enough.
      */
     void onRestart(int acceptor, long nowNanos) {
         asked[acceptor] = 0;

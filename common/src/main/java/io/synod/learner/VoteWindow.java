@@ -101,8 +101,8 @@ final class VoteWindow {
     }
 
     /**
-     * Sets the last instance that is decided by the membership whose votes this window counts. Votes for later
-     * instances are not taken (rule M7).
+     * Makes the window ignore votes after an instance, because another membership decides the later instances (rule
+     * M7).
      */
     void endAfter(long instance) {
         end = instance;

@@ -50,15 +50,16 @@ public enum Durability {
         return switch (message) {
             // These messages report stored state: an acceptor's promise, votes and trim point, the storage ids that the
             // acceptor has recorded, or how much of the log a learner holds. Receivers rely on that state permanently,
-            // so it must survive a crash of the sender. Such a message waits even if it caused no write itself.
+            // so it must survive a crash of the sender. Such a message waits even if the role wrote nothing to produce
+            // it, because it may report an earlier write that is not durable yet.
             case PromisePage unused -> AFTER_COMMIT;
             case Accepted unused -> AFTER_COMMIT;
             case FormReply unused -> AFTER_COMMIT;
             case Trimmed unused -> AFTER_COMMIT;
             case TrimState unused -> AFTER_COMMIT;
             case Report unused -> AFTER_COMMIT;
-            // Other acceptors rely on the storage id in a Form, and a learner's registration states how much of the log
-            // the learner has delivered.
+            // These messages also report stored state. A Form carries a storage id on which other acceptors rely, and a
+            // registration says how much of the log the learner has delivered.
             case Form unused -> AFTER_COMMIT;
             case RegisterLearner unused -> AFTER_COMMIT;
             // This message adds to a registration, so it must not overtake that registration.
@@ -92,8 +93,8 @@ public enum Durability {
             case ForwardRefused unused -> NOW;
             case Challenge unused -> NOW;
             case ChallengeResponse unused -> NOW;
-            // A read answer names only instances that are already durable. That is enough, because every vote that
-            // anybody counted was durable before it was sent.
+            // An acceptor's answer to a read question names only instances that are already durable, so it need not
+            // wait. The read misses no decision, because a vote is sent, and can be counted, only after it is durable.
             case ReadQuestion unused -> NOW;
             case ReadAnswer unused -> NOW;
             // The node itself sends this message; no role does.

@@ -12,8 +12,8 @@ public final class LinkWait {
     private static final long WAIT_NANOS_MIN = 50_000_000;
 
     /**
-     * The most time that is added to the wait to allow for a transfer. The limit is half the usual deadline of a
-     * submitted value, which leaves time to repeat the message.
+     * The most time that is added to the wait to allow for a transfer. This is half the usual deadline of a submitted
+     * value, so that there is still time to repeat the message.
      */
     private static final long TRAVEL_NANOS_MAX = 5_000_000_000L;
 
@@ -26,8 +26,8 @@ public final class LinkWait {
      *
      * @param sentNanos when the message was sent last
      * @param answerNanos how long an answer usually takes, as measured by the role
-     * @param bytes the size of a transfer whose duration is added to the wait. The caller passes either the size of the
-     *     data that other nodes must relay before the answer can come, or the size of the repeated message
+     * @param bytes extends the wait by the time that the link needs for this many bytes. Pass the size of the message
+     *     to be repeated, or of the data that other nodes must relay before the answer can come
      */
     public long dueNanos(LinkState link, long sentNanos, long answerNanos, long bytes, long nowNanos) {
         if (link.carries(sentNanos, nowNanos)) {
