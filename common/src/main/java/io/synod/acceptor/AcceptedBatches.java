@@ -33,7 +33,7 @@ final class AcceptedBatches {
     /** Null if there is no store to read from, so that all batches stay in memory. */
     private final @Nullable BatchMemory memory;
     private long trimPoint;
-    /** Nothing is accepted at or below this instance, because former members decided those instances (rule M8). */
+    /** This acceptor votes only above this instance. Former members decided the instances up to it (rule M8). */
     private long floor;
     private long highest;
     private boolean diskNearlyFull;
@@ -132,10 +132,12 @@ final class AcceptedBatches {
     }
 
     /**
-     * Returns whether there is room for a batch. A batch that fills a gap below the highest instance may exceed the
-     * byte limit by a quarter. It may also exceed the instance limit, since a change of members can put the highest
-     * instance beyond that limit. If such a batch were refused, learners could not continue, nothing could be trimmed,
-     * and there would never be room again.
+     * Returns whether there is room for a batch. The limits are looser at or below the highest accepted instance, so
+     * that gaps can be filled. A gap would stop the learners, so nothing could be trimmed, and there would never be
+     * room again.
+     *
+     * <p>A batch for such an instance may exceed the byte limit by a quarter. The instance limit does not apply to it,
+     * because a change of members can put the highest instance beyond that limit.
      */
     boolean hasRoom(long instance, int batchBytes) {
         boolean isNew = instance > highest;
@@ -148,9 +150,9 @@ final class AcceptedBatches {
     }
 
     /**
-     * Returns whether there is room for an empty batch or for a batch with a new membership. Such batches get extra
-     * room. Full acceptors may be unable to trim until a new node is added, and they must accept these batches for that
-     * node to be added (rule M25).
+     * Returns whether there is room for a batch that a change of members needs: the new membership or a no-op. These
+     * batches get extra room, because a full acceptor may be unable to trim until a change has added a new node
+     * (rule M25).
      */
     boolean hasRoomForChange(long instance) {
         return instance - base() <= instancesMax + (long) CHANGE_INSTANCES;

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records in which instances a batch was accepted and how large each batch is, and holds the batches that are in
- * memory. Instances are grouped into pages, so that an instance whose batch is only in the store costs four bytes of
- * memory, however many instances there are. Not thread-safe.
+ * memory. Instances are grouped into pages of arrays to save memory: a batch that is only in the store takes just four
+ * bytes here. Not thread-safe.
  */
 public final class AcceptedPages {
 

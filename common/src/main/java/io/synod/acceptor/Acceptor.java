@@ -65,9 +65,8 @@ public class Acceptor implements Role {
     private final Peers peers;
     private final AcceptedBatches accepted;
     /**
-     * The highest instance whose accepted batch is durable. No vote has been sent for a higher instance. When a learner
-     * asks which instance a read must wait for, the answer names this instance, even if a higher instance is accepted
-     * but not yet durable (rule M11).
+     * The highest instance whose accepted batch is durable. No vote has been sent for a higher instance. So a
+     * linearizable read need not wait for the batches that are accepted here but not yet durable (rule M11).
      */
     private long highestDurable;
     /** The value that {@link #highestDurable} takes when the commit in progress is durable. */
@@ -91,7 +90,7 @@ public class Acceptor implements Role {
 
     /** The memberships that the store remembers; null before a log was formed. */
     private @Nullable Memberships stored;
-    /** The memberships that this acceptor's node knows; null until the node has passed them to the acceptor. */
+    /** The newest memberships that the node has passed to this acceptor; null until it has passed any. */
     private @Nullable Memberships memberships;
 
     private LongUnaryOperator wallClock = nowNanos -> 0;
@@ -301,9 +300,9 @@ public class Acceptor implements Role {
             if (!ballot.equals(promised)) {
                 counters.promises++;
                 promise(ballot, effects);
-                // A prepare counts as a sign of a leader only once for each ballot. A candidate that hears no answers
-                // keeps repeating its prepare. If each repeat counted, that candidate would prevent the other proposers
-                // from campaigning.
+                // Only the first prepare of a ballot counts as contact with a leader. A candidate that hears no answers
+                // keeps repeating its prepare. If the repeats counted, it would look like a live leader, and no other
+                // proposer would campaign.
                 leader.promised(ballot, nowNanos);
                 // Send the clock reading now. Otherwise a proposer that has just started would lead before it knows the
                 // log's time, and its first values would get no timestamp.
@@ -370,7 +369,7 @@ public class Acceptor implements Role {
         if (!ballot.equals(promised)) {
             promised = ballot;
         }
-        // All batches accepted at one ballot share the Ballot object of the promise.
+        // Use the promise's Ballot object, so that all batches of one ballot share a single object.
         Accepted now = new Accepted(promised, instance, accept.value().checksum(), accept.value());
         accepted.put(now);
         counters.accepts++;
@@ -461,7 +460,8 @@ public class Acceptor implements Role {
             return;
         }
         counters.repeats++;
-        // Envelopes (batches without their values) exist only at protocol levels that have links.
+        // Ignore a request for envelopes (batches without their values) if the protocol level has no links. Such a
+        // level has no envelopes either.
         ResendRequest served = hasLinks() ? request
                 : new ResendRequest(request.first(), request.last(), request.values());
         int bytesMax = Math.max(settings.replyBytesMax(), hasLinks() ? PACED_REPLY_BYTES : 0);
@@ -520,8 +520,8 @@ public class Acceptor implements Role {
     }
 
     /**
-     * Trims the instances that this log takes over from a former log. Those instances are already decided and learners
-     * hold them, so no proposer may propose in them.
+     * If this log continues a former log, trims the instances that it takes over from that log. Those instances are
+     * already decided and learners hold them, so no proposer may propose in them.
      */
     private void takeOver(@Nullable Memberships formed, Effects effects) {
         long trimmed = formed == null ? 0 : rules.trimmedAtStart(formed.takenOver(), firstInstance(formed));

@@ -10,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a sequence of an acceptor's writes, and tracks the state that may only rise or be set once, such as the
- * promise and the log id. This class throws on any write that a correct acceptor could not have made, such as a lower
- * promise. Not thread-safe.
+ * Tracks an acceptor's state, apart from its batches, by following its writes. Most of that state may only rise
+ * (like the promise) or be set once (like the log id). A write that no correct acceptor could have made, such as a
+ * lower promise, causes an exception. Not thread-safe.
  */
 public final class AcceptorProgress {
 

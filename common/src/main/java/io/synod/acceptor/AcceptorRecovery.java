@@ -54,8 +54,7 @@ public record AcceptorRecovery(
     }
 
     /**
-     * Checks a stored instance against this state. The instance must lie above {@code below}, and its ballot must not
-     * be above the promise.
+     * Throws unless a stored instance lies above {@code below}, and its ballot is at most the promised ballot.
      *
      * @param below the previous stored instance, or the trim point
      */

@@ -40,9 +40,8 @@ class AcceptorRules {
 
     /**
      * Returns an acceptor's initial trim point: the last instance that the acceptor's log took over from a former log.
-     * The trim point is not raised to just below {@code first}, although the acceptor never votes below that instance
-     * (rule M8). A trim point tells other nodes that learners hold the trimmed instances, but learners may still lack
-     * the instances that were decided before this acceptor joined.
+     * An acceptor that joins later never votes below {@code first} (rule M8), but it must not treat the earlier
+     * instances as trimmed. Other nodes would conclude that learners hold those instances, which may not be true yet.
      *
      * @param takenOver the last instance that was taken over, 0 for none
      * @param first the first instance that the acceptor votes in
@@ -60,9 +59,9 @@ class AcceptorRules {
     }
 
     /**
-     * Returns the last instance that a promise page covers. A page may cover only the instances that the acceptor
-     * examined while building the page. If a covered instance has no entry in the page, the proposer concludes that
-     * this acceptor accepted nothing there (rule S4).
+     * Returns the last instance that a promise page covers. The proposer concludes that the acceptor accepted nothing
+     * in a covered instance that has no entry. So the page may cover only the instances that were examined while it was
+     * built (rule S4).
      */
     long coveredThrough(long collectedThrough, long highestAccepted) {
         return collectedThrough >= highestAccepted ? PromisePage.NOTHING_ABOVE : collectedThrough;
@@ -85,9 +84,9 @@ class AcceptorRules {
     }
 
     /**
-     * Returns the trim quorum for an instance that former members decided. That many learners must hold the instance
-     * before it is trimmed. The acceptor does not wait for silent learners, because the next change of members cannot
-     * begin until this trim is done. The result is never below the smaller trim quorum {@code min} (rules S9, M22).
+     * Returns how many learners must hold an instance from before the last change of members, so that it can be
+     * trimmed. The next change has to wait for this trim, so the trim quorum is capped at the number of learners that
+     * are heard. The result is never below the smaller trim quorum {@code min} (rules S9, M22).
      *
      * @param heard how many learners were heard recently, that is, within {@link AcceptorSettings#leaseNanos}
      */
@@ -112,9 +111,8 @@ class AcceptorRules {
     }
 
     /**
-     * Returns whether an acceptor answers read questions, with which a learner finds out which instance a linearizable
-     * read must wait for. Only a voting acceptor may answer, because any other acceptor may have lost batches that it
-     * had accepted (rule M13).
+     * Returns whether an acceptor may tell a learner which instance a linearizable read must wait for. Only a voting
+     * acceptor may, because any other acceptor may have lost batches that it had accepted (rule M13).
      */
     boolean answersReads(AcceptorBeacon.Status status) {
         return status == AcceptorBeacon.Status.VOTING;

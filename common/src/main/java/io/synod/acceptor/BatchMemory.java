@@ -38,7 +38,7 @@ final class BatchMemory {
     /** How many batches have been removed from {@link #newest}. */
     private long gone;
 
-    /** The batches that the last read from the store returned, except the batches that were already in memory. */
+    /** Caches the batches of the last read from the store, except those that were already in memory. */
     private final TreeMap<Long, Accepted> readLast = new TreeMap<>();
 
     private long roundBytesLeft = ROUND_BYTES_MAX;

@@ -48,9 +48,9 @@ final class LearnerReports {
     }
 
     /**
-     * Records a learner's report. A report with a new storage id replaces all reports that the learner made under its
-     * old storage id. A storage id contains a counter, the generation, which never falls while the learner runs. So if
-     * the same incarnation reports a lower generation, that report has arrived late and is ignored.
+     * Records a learner's report. If the learner's storage id has changed, its earlier reports no longer count. A
+     * delayed report about a former store is ignored. Such a report comes from the same incarnation, but its storage id
+     * has a lower {@linkplain StorageId#generation() generation}.
      */
     void report(int learner, long incarnation, StorageId storageId, long durableThrough) {
         if (incarnations[learner] == incarnation && storageId.generation() < storageIds[learner].generation()) {
@@ -144,8 +144,8 @@ final class LearnerReports {
 
     /**
      * Returns the highest instance up to which at least {@code quorum} learners hold the log durably. Excluded learners
-     * do not count. If fewer than {@code quorum} learners remain, the result is the lowest instance that they reported.
-     * If no learner remains, the result is 0.
+     * do not count. If fewer than {@code quorum} learners remain, all of them must hold the instance. If no learner
+     * remains, the result is 0.
      */
     long durableAt(int quorum) {
         long[] sorted = new long[learners.count()];

@@ -71,9 +71,9 @@ final class LogFormation {
     private final Membership configured;
     private final @Nullable Continuation continuation;
     private final StorageId own;
-    /** Whether the store must not be relied on, because it has failed or belongs to a log that has ended. */
+    /** Whether the store is unusable, because it has failed or belongs to a log that has ended. */
     private boolean storageFailed;
-    /** The learners that have delivered instances of a log other than the log that this acceptor votes in. */
+    /** The learners that have delivered instances of a log other than this acceptor's. */
     private final BitSet learnersElsewhere = new BitSet();
     /** Whether any learner is known to have delivered instances of the log that this acceptor votes in. */
     private boolean deliveredHere;
@@ -121,9 +121,9 @@ final class LogFormation {
         peers[id].noted = own;
         LogId remembered = recovered.logId();
         if (continuation != null && continuation.ends(remembered)) {
-            // This happens when a destroyed acceptor is restored from a copy. Leave the log id unknown. If this
-            // acceptor announced the id of the ended log, learners would believe that the other acceptors belong to the
-            // ended log too.
+            // A store of an ended log turns up when a destroyed acceptor is restored from a copy. Leave the log id
+            // unknown, so that it is not announced. Otherwise learners would believe that the other acceptors belong to
+            // the ended log too.
             storageFailed = true;
             stayOut("its store is of log " + remembered + ", which ended at instance " + continuation.lastOf(remembered)
                     + ": another log continues it");
@@ -160,10 +160,11 @@ final class LogFormation {
     }
 
     /**
-     * Sends a {@link Form} to each other acceptor that does not agree on the log yet. {@code nodes} has the nodes of
-     * all acceptors, by id. If this acceptor has lost its store, it keeps sending until it receives the memberships.
-     * The memberships may already name the new store, but this acceptor must hear that from another acceptor before
-     * relying on it.
+     * Sends a {@link Form} to each other acceptor that does not agree on the log yet. An acceptor that has lost its
+     * store also keeps sending, until it receives the memberships. They tell it whether its new store is already a
+     * member.
+     *
+     * @param nodes the nodes of all acceptors, by id
      */
     void ask(List<NodeId> nodes, Effects effects) {
         if (status != Status.FORMING && !(isReplaceable() && told == null)) {
@@ -202,11 +203,12 @@ final class LogFormation {
     }
 
     /**
-     * Records that a configured learner has delivered instances of a log, which need not be this acceptor's log. If
-     * only a minority of the learners name another log, those learners have the wrong stores and must refuse to run. If
-     * a majority name another log, the acceptors must all have lost their stores of that log and then formed a new log.
-     * In that case this acceptor stops voting, unless a learner is known to have delivered instances of the acceptor's
-     * own log.
+     * Records that a configured learner has delivered instances of a log. If that is another log, either the learner or
+     * the acceptors have the wrong stores.
+     *
+     * <p>If only a minority of the learners name another log, those learners are wrong and must refuse to run. If a
+     * majority do, the acceptors must all have lost their stores and then formed a new log, so this acceptor stops
+     * voting. However, it keeps voting if any learner is known to have delivered instances of the acceptor's log.
      */
     void onDelivered(int learnerId, LogId log) {
         if (continuation != null && continuation.ends(log)) {
@@ -237,8 +239,8 @@ final class LogFormation {
     }
 
     /**
-     * Records that a configured learner has delivered nothing. If the learner had a store of another log before, that
-     * store has been replaced.
+     * Records that a configured learner has delivered nothing. If it named another log before, its store has since been
+     * replaced, so it no longer counts as a learner of that log.
      */
     void onNothingDelivered(int learnerId) {
         learnersElsewhere.clear(learnerId);
@@ -339,9 +341,9 @@ final class LogFormation {
     }
 
     /**
-     * Checks whether the newest membership has removed this acceptor's store. Until the next change of members, a
-     * removed store still serves the instances that it helped to decide. No later membership names the store again
-     * (rule M10).
+     * If the newest membership no longer names this acceptor's store, records the removal. A removal is final
+     * (rule M10). The acceptor still serves the instances that it helped to decide, and stops voting only at the next
+     * change of members.
      */
     private void leaveUnlessNamed(Memberships memberships) {
         if (memberships.newest().names(id, own)) {
@@ -364,8 +366,8 @@ final class LogFormation {
     }
 
     /**
-     * Whether this is a non-voting acceptor whose store may be admitted by a change of members. That is the case if the
-     * acceptor has lost its former store and nothing else is wrong.
+     * Whether this acceptor does not vote for the sole reason that it lost its former store. A change of members can
+     * then admit its new store.
      */
     private boolean isReplaceable() {
         return (status == Status.OUT || status == Status.REJOINING) && !storageFailed && !outForLearners

@@ -44,8 +44,8 @@ final class Registrations {
     private record Recipient(NodeId node, boolean batches, boolean envelopes, List<SessionId> sessions) {
 
         /**
-         * Returns whether this recipient needs the vote at once. That is the case if holding the vote back could delay
-         * a client that is waiting for the outcome of an entry in the batch.
+         * Returns whether this recipient needs the vote at once. A client needs it if the batch may concern one of its
+         * sessions. A learner needs it if a client may ask for the position of a value in the batch.
          */
         boolean awaits(BatchOutline batch) {
             if (node.type() == NodeType.CLIENT) {

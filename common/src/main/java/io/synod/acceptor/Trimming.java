@@ -66,8 +66,8 @@ final class Trimming {
         if (formation.status() != Status.VOTING) {
             counters.notVoting++;
             if (report.storageId().isKnown()) {
-                // Only a voting acceptor may use the reported position. The storage id is recorded anyway, so that a
-                // delayed report with an older storage id can be recognized and ignored.
+                // An acceptor that does not vote must ignore how much of the log the learner holds. Record only the
+                // storage id, so that a delayed report with an older storage id can be recognized.
                 reports.report(from.id(), from.incarnation(), report.storageId(), 0);
             }
         } else if (!report.logId().equals(formation.logId()) || !report.storageId().isKnown()) {

@@ -2,9 +2,8 @@ package io.synod.proposer;
 
 /**
  * Limits the total size of the undecided batches. The limit (the window) adapts by additive increase and multiplicative
- * decrease. The window grows by the size of one batch each time a full window of bytes is decided, but only while
- * proposals have to wait for room in the window. When an accept must be repeated, the window shrinks by a third, at
- * most once in a round trip.
+ * decrease. While proposals have to wait for room, the window grows by one batch for each window's worth of decided
+ * bytes. When an accept must be repeated, the window shrinks by a third, at most once in a round trip.
  */
 final class CongestionWindow {
 

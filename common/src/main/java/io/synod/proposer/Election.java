@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * them.
  *
  * <p>Once a phase-1 quorum of voting acceptors has heard no leader for one leader timeout, a proposer waits for a
- * random time and then campaigns. If an acceptor's promise rises during that wait, another proposer is campaigning, and
- * this proposer gives that rival one leader timeout to finish. Each preemption doubles the range of the random wait, up
- * to a limit, so that competing proposers settle on one leader (rule L1).
+ * random time and then campaigns. If an acceptor promises a higher ballot during that wait, a rival is already
+ * campaigning, and is given one leader timeout to finish. Each preemption doubles the range of the random wait, up to a
+ * limit, so that competing proposers settle on one leader (rule L1).
  */
 final class Election {
 
@@ -206,12 +206,11 @@ final class Election {
     }
 
     /**
-     * Returns whether the leader with the ballot {@code own} is still supported. An acceptor supports the leader while
-     * the acceptor's beacons report that this leader was heard recently. The result is true if a phase-2 quorum
-     * supported the leader at some time within the last leader timeout.
+     * Returns whether a phase-2 quorum has supported this leader at some time within the last leader timeout. An
+     * acceptor supports the leader while its beacons say that it has recently heard the leader's ballot, {@code own}.
      *
-     * <p>A leader without such a quorum can decide nothing. While the leader has such a quorum, every phase-1 quorum
-     * contains an acceptor that hears the leader. So no other proposer finds a reason to campaign.
+     * <p>A leader without such a quorum can decide nothing. A leader with such a quorum has no rivals: every phase-1
+     * quorum contains an acceptor that hears the leader, so no other proposer campaigns.
      */
     boolean isSupported(Ballot own, long nowNanos) {
         int hearing = 0;
@@ -283,8 +282,8 @@ final class Election {
     }
 
     /**
-     * Returns whether an acceptor's newest beacon names this proposer's log. Most messages do not name their log. So if
-     * the result is false, the caller must assume that the acceptor's messages are about another log.
+     * Returns whether an acceptor's newest beacon names this proposer's log. If not, the caller must assume that the
+     * acceptor's other messages are about another log too, since most messages carry no log id.
      */
     boolean isOfLog(int acceptor) {
         Received received = newest[acceptor];

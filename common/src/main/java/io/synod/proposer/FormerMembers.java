@@ -47,8 +47,9 @@ final class FormerMembers {
     }
 
     /**
-     * Handles a promise page that the proposer has not checked. If the page belongs to this log, its trim point counts,
-     * whatever the page's ballot is (rule S4). The trim point of another log says nothing about these instances.
+     * Records the trim point of a promise page, and passes a former member's page on to the reproposal in progress. The
+     * caller need not check the page first. A page of another log is ignored. A page of this log has a valid trim
+     * point, whatever its ballot is (rule S4).
      */
     void onPage(PhaseOne leadership, int acceptor, PromisePage page, long nowNanos) {
         if (!leadership.hasTrimPointOfLog(page)) {
@@ -58,9 +59,9 @@ final class FormerMembers {
         if (page.trimPoint() > trimmed) {
             trimmed = page.trimPoint();
             if (!isMember) {
-                // The reproposal in progress gets only the pages of members, so it would miss this trim point and could
-                // propose in a trimmed instance. It must therefore end (rule S4). A learner that still lacks instances
-                // will ask again.
+                // End the reproposal in progress. It sees only the pages of members, so it would miss this trim point
+                // and could propose in a trimmed instance (rule S4). A learner that still lacks instances will ask
+                // again.
                 reproposals.end();
             }
         }

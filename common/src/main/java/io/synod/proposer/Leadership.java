@@ -47,10 +47,10 @@ final class Leadership {
 
     private long fillThrough;
     /**
-     * The last instance that the leader fills with a no-op before it proposes any waiting value. A new membership takes
-     * effect a fixed number of instances after it is decided, and the no-ops use up those instances quickly. Values
-     * could block the change: an acceptor whose store is full accepts no-ops but refuses values, and it may be unable
-     * to trim until the new members have taken over (rule M25).
+     * During a change of members, the leader proposes no-ops instead of waiting values up to this instance. A new
+     * membership takes effect a fixed number of instances after it is decided, and no-ops use up those instances
+     * quickly. Values could block the change, because a full acceptor refuses them, and may stay full until the new
+     * members have taken over (rule M25).
      */
     private long fillFirst;
     private long announcedWatermark;
@@ -209,8 +209,8 @@ final class Leadership {
 
     /**
      * Records the highest instance that an acceptor has accepted, so that the leader fills the log with no-ops up to
-     * that instance. An earlier leader may have proposed there, although no promise to this leader reported that
-     * proposal (rule M14).
+     * that instance. Phase 1 hears only a quorum, so it can miss a proposal of an earlier leader. If that instance
+     * stayed undecided, it would block reads (rule M14).
      */
     void onAcceptedThrough(long instance) {
         if (instance < ProtocolLimits.INSTANCE_MAX) {
@@ -258,10 +258,9 @@ final class Leadership {
     }
 
     /**
-     * Returns when the next heartbeat is due. The heartbeat is sent early if no proposal is in flight and the latest
-     * decision has not been announced yet, so that a learner that missed this decision finds out soon. The early
-     * heartbeat is sent only after a short pause in the proposals. Under a steady load it is unnecessary, because a
-     * learner notices a gap when the votes for the next instance arrive.
+     * Returns when the next heartbeat is due. A learner that misses a decision normally notices the gap when the votes
+     * for the next instance arrive. After the last proposal of a burst, no such votes come. So if nothing is in flight
+     * and the latest decision is not announced yet, the heartbeat is sent early, after only a short pause.
      */
     private long nextHeartbeatNanos(long watermark) {
         if (heartbeatNanos == Time.NEVER) {

@@ -14,8 +14,8 @@ import java.util.Arrays;
 final class LogClock {
 
     /**
-     * The readings give a lower and an upper bound for the median of the acceptors' clocks. The log's time stays
-     * unknown until the two bounds are at most this many milliseconds apart.
+     * How precisely the readings must determine the median of the acceptors' clocks before the log's time counts as
+     * known. While readings are missing, they give only a lower and an upper bound for the median.
      */
     private static final long AGREEMENT_MILLIS = 1_000;
 
@@ -45,7 +45,11 @@ final class LogClock {
         Arrays.fill(takenNanos, Time.NEVER);
     }
 
-    /** @param members the acceptors whose clocks count */
+    /**
+     * Records a reading of an acceptor's wall clock, and corrects the log's time if necessary.
+     *
+     * @param members the acceptors whose clocks count
+     */
     void onReading(int acceptor, long millis, Ids members, long nowNanos) {
         long offset = millis - Math.floorDiv(nowNanos, NANOS_A_MILLI);
         if (offset >= offsetMillis[acceptor] || !Time.within(takenNanos[acceptor], nowNanos, HIGHEST_NANOS)) {

@@ -152,9 +152,9 @@ final class MembershipChanges {
 
     /**
      * Refuses a change while an acceptor is in the middle of a rejoin that an earlier version of Synod began. Earlier
-     * versions use a different protocol for a rejoin, in which the acceptor gets a storage id with a generation above
-     * 1. After a change of members, a leader that runs an earlier version would complete the rejoin among the wrong
-     * members, and so fork the log.
+     * versions rejoin by a different protocol. If the members changed meanwhile, a leader of such a version would
+     * complete the rejoin among the wrong members, and so fork the log. Such a rejoin is recognized by a storage id
+     * with a generation above 1.
      */
     private void requireNoEarlierRejoin(Member acceptor) throws MembershipChange.RefusedException {
         AcceptorBeacon beacon = election.beaconOf(acceptor.id());

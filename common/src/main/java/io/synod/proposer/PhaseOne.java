@@ -24,15 +24,15 @@ import org.jspecify.annotations.Nullable;
  * has dealt with or knows to be decided.
  *
  * <p>Pages are requested only a bounded distance above the floor, so that a long range is recovered in bounded memory.
- * All reported values are merged as they arrive, even from acceptors that do not count towards the quorum. That is safe
- * because each reported value was really proposed. So choosing the highest ballot among more acceptors than a quorum is
- * as safe as choosing it within a quorum.
+ * All reported values are merged as they arrive, even from acceptors that do not count towards the quorum. That is
+ * safe: each reported value was really proposed, and Paxos allows choosing the highest ballot from more promises than a
+ * quorum.
  */
 final class PhaseOne {
 
     /**
-     * Adjusts a page's list of storage ids to match the acceptors of a membership, and returns the resulting page. The
-     * original list might not match, because the page's sender may be configured with a different number of acceptors.
+     * Returns the page with its list of storage ids adjusted to the acceptors of a membership. This is needed because
+     * the sender may be configured with a different number of acceptors.
      */
     static PromisePage ofMembers(PromisePage page, Membership members) {
         int acceptors = members.layout().acceptors();
@@ -154,8 +154,8 @@ final class PhaseOne {
             // A quorum has already covered all instances, so a later page changes nothing.
             return true;
         }
-        // A page that begins above the next uncovered instance would leave a hole. Such a page is ignored, and the
-        // missing page is requested again.
+        // Ignore a page that would leave a gap after this acceptor's earlier pages. The missing page is requested
+        // again.
         if (page.from() <= Math.max(coverage[acceptor], floor) + 1 && page.through() > coverage[acceptor]) {
             merge(page.entries());
             if (page.from() == askedFrom[acceptor]) {

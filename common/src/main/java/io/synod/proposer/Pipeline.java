@@ -12,12 +12,14 @@ import io.synod.role.Links;
 import java.util.List;
 
 /**
- * Runs phase 2 for one leadership. The instances are kept in a ring buffer with three positions,
- * {@code tail <= base <= next}. The instances from {@code base} to {@code next} are in flight, though some of them may
- * be decided out of order. The instances from {@code tail} to {@code base} are stragglers: they are decided, but some
- * acceptor has not accepted them. Stragglers are kept while there is room. Their accepts are repeated a few times, so
- * that more than a bare quorum stores each batch. This class counts votes and limits the number and the total size of
- * the proposals in flight. {@link Retransmission} sends and repeats the accepts.
+ * Runs phase 2 for one leadership. This class counts votes, and limits the number and the total size of the proposals
+ * in flight. {@link Retransmission} sends and repeats the accepts.
+ *
+ * <p>The instances are kept in a ring buffer with three positions, {@code tail <= base <= next}. The instances from
+ * {@code base} to {@code next} are in flight, though some of them may be decided out of order. The instances from
+ * {@code tail} to {@code base} are stragglers: they are decided, but some acceptor has not accepted them. Stragglers
+ * are kept while there is room. Their accepts are repeated a few times, so that more than a bare quorum stores each
+ * batch.
  */
 final class Pipeline {
 
@@ -140,9 +142,8 @@ final class Pipeline {
     }
 
     /**
-     * Returns whether a new membership may be proposed now. A membership may be proposed even if the window is full.
-     * Acceptors whose stores are full refuse the batches in flight, so the window might stay full until the members
-     * have changed (rule M25).
+     * Returns whether a new membership may be proposed now. The window does not apply to it. Full acceptors refuse the
+     * batches in flight, so the window might have no room until the members have changed (rule M25).
      *
      * @param distance the membership takes effect this many instances after the instance that decides it. At most this
      *     many instances may be undecided (rule M2)

@@ -72,7 +72,10 @@ public class Proposer implements Role {
         LEADER
     }
 
-    /** The counters carried over from the pipelines and leaderships of former memberships. */
+    /**
+     * The counters carried over from earlier memberships. Each membership gets a new {@link Pipeline} and a new
+     * {@link Leadership}, which count from zero.
+     */
     private record Work(long instances, long values, long retransmissions, long mismatches) {
         static final Work NONE = new Work(0, 0, 0, 0);
     }
@@ -403,8 +406,8 @@ public class Proposer implements Role {
 
     private void onHeartbeat(Sender from, Heartbeat heartbeat, long nowNanos, Effects out) {
         boolean own = from.id() == settings.id();
-        // Ignore the heartbeat if it names another log, or if this proposer does not know its own log yet. The
-        // heartbeat's watermark could then refer to another log's instances.
+        // Ignore the heartbeat if it names another log, or if this proposer does not know its own log yet. In both
+        // cases its watermark could refer to another log's instances.
         if (own || heartbeat.ballot().proposerId() != from.id() || !heartbeat.logId().equals(election.logId())) {
             return;
         }
@@ -516,9 +519,8 @@ public class Proposer implements Role {
      * which it is decided.
      *
      * @param distance {@link Memberships#ALPHA}, or less in tests
-     * @return the number of the proposed membership. A competing change may be decided instead, and would then get the
-     *     same number. Once {@link #members} shows this number or a higher number, the caller can tell which change was
-     *     decided
+     * @return the number of the proposed membership. A competing change may be decided under that number instead. To
+     *     find out which change won, wait until {@link #members} shows at least this number
      * @throws MembershipChange.RefusedException if the change cannot be proposed now; the members then stay as they
      *     are. The call probes the nodes that the change needs, so after a temporary refusal the caller should try
      *     again a round trip later

@@ -33,8 +33,8 @@ class ProposerRules {
     }
 
     /**
-     * Returns whether the promise of an acceptor A no longer counts, because it came from a store that has since been
-     * replaced (rule S10). That can happen if A rejoined while it ran an earlier version of Synod.
+     * Returns whether another acceptor's promise shows that acceptor A's store has been replaced. The promise from A's
+     * former store then no longer counts (rule S10). This can happen if A rejoined under an earlier version of Synod.
      *
      * @param named A's storage id according to another acceptor's promise
      * @param own A's storage id according to A's own promise
@@ -76,10 +76,9 @@ class ProposerRules {
     }
 
     /**
-     * Returns how many acceptors must have trimmed all instances that the former members decided. Until that many have
-     * trimmed, the former members must keep running and no other change may be made. The number is just large enough
-     * for every phase-1 quorum to contain an acceptor that has trimmed. So every later leader learns of the trim
-     * (rules M9, M10).
+     * Returns how many acceptors must trim the former members' instances before a change of members is complete. Until
+     * then, the former members must keep running, and no other change may begin. The number is just large enough for
+     * every phase-1 quorum to contain one of these acceptors, so every later leader learns of the trim (rules M9, M10).
      */
     int trimmedBeforeChange(Quorums quorums) {
         return quorums.acceptors() - quorums.phase1() + 1;

@@ -20,10 +20,9 @@ import org.jspecify.annotations.Nullable;
  * at this ballot, because every learner can then see the decision. A learner repeats its request until it has seen the
  * decisions.
  *
- * <p>The leader may already have proposed in an instance at its present ballot. In such an instance, it proposes a
- * reported value only if the value was accepted at that same ballot. A page that reports another ballot may have been
- * sent before the leader's proposal arrived. Proposing that page's value could give one ballot two values, which rule
- * S5 forbids.
+ * <p>Rule S5 forbids two values at one ballot, and the leader may already have proposed in an instance at its present
+ * ballot. A page that was sent before that proposal arrived could report a different, older value. So in such an
+ * instance, the leader proposes a reported value only if it was accepted at the present ballot.
  */
 final class Reproposals {
 
@@ -108,8 +107,8 @@ final class Reproposals {
 
     void onPage(int acceptor, PromisePage page, long nowNanos) {
         if (request != null) {
-            // Each range of instances starts a fresh phase 1. So record the trim point in the leader's phase 1, which
-            // outlives the ranges.
+            // Record the trim point in the phase 1 that elected the leader, so that later ranges respect it too. A
+            // range's own phase 1 is discarded when the range ends.
             request.leadership.noteTrimPoint(page);
         }
         if (pages != null && pages.isPlausible(page)) {

@@ -133,9 +133,9 @@ final class Retransmission {
                 gapSuspects |= 1 << acceptor;
             }
         } else if (links.areUsed()) {
-            // A link seldom loses a message, so assume that the vote answers the first copy of the accept. This sample
-            // is needed if the acceptor's disk sync takes longer than the timeout. Every accept is then repeated, so
-            // there would be no other samples, and the timeout would never grow.
+            // Measure the round trip although the accept was repeated. A link seldom loses a message, so the vote
+            // probably answers the first copy. If the acceptor's disk sync takes longer than the timeout, every accept
+            // is repeated, and without these samples the timeout would never grow.
             timers[acceptor].onSample(Math.min(nowNanos - slot.firstSentNanos, retryNanosMax));
         }
         timers[acceptor].onAnswer(nowNanos);

@@ -18,17 +18,16 @@ import org.jspecify.annotations.Nullable;
  * entries and in bytes. The queue checks the structure of a submit, but not the contents of its values. A submit is
  * queued or refused as a whole.
  *
- * <p>If a client repeats a value within a few seconds, the same leader does not queue the value again. Either this
- * leader gets the first copy decided, or it stops leading and the client sends the value to the next leader. The queue
- * recognizes a repeated value by its session and number. Comparing whole blocks of values would not work, because a
- * client may group its values into different blocks when it sends them again.
+ * <p>If a client repeats a value within a few seconds, the same leader does not queue the value again. No value is lost
+ * that way: either this leader gets the first copy decided, or it stops leading and the client sends the value to the
+ * next leader. The queue recognizes a repeated value by its session and number. Comparing whole blocks of values would
+ * not work, because a client may group its values into different blocks when it sends them again.
  */
 final class SubmitQueue {
 
     /**
-     * The most bytes of entries in a batch that must also hold a timestamp. As a safety margin, the limit also leaves
-     * room for the header of a block of values. So a block that is cut to this limit still fits into the batch, even if
-     * the cut counts only the block's body and not its header.
+     * The most bytes of entries in a batch that must also hold a timestamp. The limit also leaves room for one block
+     * header, as a safety margin in case a block of values is cut to size without counting its header.
      */
     private static final int STAMPED_BYTES_MAX =
             ProtocolLimits.BATCH_BYTES_MAX - LogEntry.Timestamp.BYTES - EntryWriter.VALUES_OVERHEAD_BYTES;
@@ -190,8 +189,8 @@ final class SubmitQueue {
     }
 
     /**
-     * Adds a block to {@code judged}. First cuts any previously queued values off both ends of the block. Previously
-     * queued values in the middle are kept, so that the block remains one piece.
+     * Adds a block to {@code judged}, after cutting repeated values off both its ends. A value is repeated if it was
+     * queued before. Repeated values in the middle are kept, so that the block remains one piece.
      */
     private void addFree(long client, Bytes encoded, LogEntry.Values block) {
         long first = taken.firstFree(block.session(), block.firstNumber(), block.endNumber());

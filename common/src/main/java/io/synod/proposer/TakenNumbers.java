@@ -9,10 +9,9 @@ import java.util.Map;
  * client repeats such a value too early, the leader need not propose it twice. The memory can be bounded, because
  * forgetting is harmless: a forgotten value may be proposed twice, and learners deliver it once.
  *
- * <p>Forgetting is also necessary, for the following reason. A value may be decided before an earlier value of its
- * session. Learners then drop the later value if they have no room to buffer it (rule S8). The dropped value is
- * delivered only if the leader proposes it again when the client resends it. So the leader must eventually forget that
- * it has queued the value.
+ * <p>Forgetting is also necessary, because a value must sometimes be proposed twice. If a value is decided before an
+ * earlier value of its session, learners buffer it, or drop it if they have no room (rule S8). The client then resends
+ * the dropped value, and the leader must eventually queue it again.
  */
 final class TakenNumbers {
 
@@ -60,7 +59,7 @@ final class TakenNumbers {
         newer.computeIfAbsent(session, absent -> new NumberRanges()).add(first, end);
     }
 
-    /** Returns the lowest free number in {@code [first, end)}, or {@code end} if all are taken. */
+    /** Returns the lowest number in {@code [first, end)} that is not remembered, or {@code end} if there is none. */
     long firstFree(SessionId session, long first, long end) {
         long free = first;
         NumberRanges before = older.get(session);
@@ -74,7 +73,10 @@ final class TakenNumbers {
         return free;
     }
 
-    /** Returns one more than the highest free number in {@code [first, end)}, or {@code first} if all are taken. */
+    /**
+     * Returns one more than the highest number in {@code [first, end)} that is not remembered, or {@code first} if
+     * there is none.
+     */
     long freeEnd(SessionId session, long first, long end) {
         long free = end;
         NumberRanges now = newer.get(session);
