@@ -21,8 +21,8 @@ final class CongestionControl {
     private static final long QUEUE_NANOS = 8_000_000;
 
     /**
-     * A queueing delay above this always ends the fast growth of the window, because heartbeats and votes wait in the
-     * same queue in the network.
+     * A queueing delay above this ends the fast growth of the window even if nothing is lost, because the queue delays
+     * heartbeats and votes too.
      */
     private static final long LONG_QUEUE_NANOS = 25_000_000;
 
@@ -57,8 +57,8 @@ final class CongestionControl {
     private static final long PACED_NANOS_MIN = 1_000_000;
 
     /**
-     * The event loop may wake up late by as much as this time. To make up for the delay, a burst may contain all the
-     * bytes that pacing allows during this time.
+     * A burst may send this much time's worth of bytes at the pacing rate. This lets the link catch up when the event
+     * loop wakes up late.
      */
     private static final long BURST_NANOS = 2_000_000;
 
@@ -71,8 +71,8 @@ final class CongestionControl {
     private static final long BATCH_NANOS = 3_000_000;
 
     /**
-     * A path is assumed to hold this many bytes for each nanosecond of its round trip, which corresponds to 8 Gbit/s.
-     * The receiver's buffer is counted separately.
+     * The bandwidth that is assumed in estimating how many bytes a path can hold: 8 Gbit/s. The estimate is this rate
+     * times the round trip, and does not include the receiver's buffer.
      */
     private static final long PATH_BYTES_PER_NANO = 1;
 
@@ -184,7 +184,7 @@ final class CongestionControl {
         }
         long queueNanos = roundTrip.queueNanos();
         slowStart &= queueNanos <= Math.max(QUEUE_NANOS, roundTrip.minNanos() / 8);
-        // A busy host delays datagrams too, so a short queueing delay counts as congestion only if a recent loss has
+        // A short queueing delay may just come from a busy host. It counts as congestion only if a recent loss has
         // shown that the path is full.
         if (queueNanos > (nowNanos - FULL_NANOS <= reducedNanos ? QUEUE_NANOS : LONG_QUEUE_NANOS)) {
             queueUntilNanos = nowNanos + 3 * roundTrip.smoothedNanos();

@@ -154,8 +154,8 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Marks the fragments in flight for retransmission. The peer has challenged this node, so the peer does not accept
-     * this node's datagrams yet and has dropped those fragments.
+     * Marks the fragments in flight for retransmission after a challenge from the peer. The challenge shows that the
+     * peer has not admitted this node yet, and has therefore dropped them.
      */
     public void onChallenged() {
         sender.onDropped();

@@ -38,10 +38,7 @@ public final class LinkPool {
      */
     private static final long UNTOUCHED_NANOS_MAX = 10_000_000_000L;
 
-    /**
-     * If another sender needs the memory, a sender's incomplete messages are dropped sooner: after this long without a
-     * fragment.
-     */
+    /** The shorter timeout that replaces {@link #UNTOUCHED_NANOS_MAX} when there is no room for a new message. */
     private static final long CROWDED_NANOS_MAX = 1_000_000_000L;
 
     final int chunkBytes;
@@ -59,8 +56,8 @@ public final class LinkPool {
     /**
      * Makes a pool.
      *
-     * @param incarnation the node's incarnation. Fragment numbers start at a hash of the incarnation, because peers may
-     *     still acknowledge the numbers that former incarnations used
+     * @param incarnation the node's incarnation. Fragment numbers start at a hash of it, so that a late acknowledgement
+     *     for a former incarnation is not mistaken for a current one
      * @param heldBytesMax the room in bytes for incomplete messages, and for complete messages that wait behind an
      *     incomplete message
      */
@@ -72,8 +69,8 @@ public final class LinkPool {
     }
 
     /**
-     * Returns the first fragment number of a new link. The number lies above all used numbers, so a peer that remembers
-     * a former link sees the new link as a continuation of the former link.
+     * Returns the first fragment number of a new link. It is higher than any number used so far, so a peer that still
+     * remembers a former link just sees the numbering continue.
      */
     long firstNumber() {
         return freeNumber;
@@ -94,9 +91,9 @@ public final class LinkPool {
     }
 
     /**
-     * Reserves memory for a message that is being received. Messages from clients may use half of the memory. For a
-     * message that must wait behind an earlier message, the memory limit is only a quarter as high. So waiting messages
-     * cannot use up the memory that the earlier messages need.
+     * Reserves memory for a message that is being received. A message that arrives out of order is accepted only up to
+     * a quarter of the memory limit, which leaves room for the earlier messages that it waits for. Messages from
+     * clients may use half of whichever limit applies.
      *
      * @param isNext whether the message is next in its link's order, so that it waits for no earlier message
      * @return whether there was room

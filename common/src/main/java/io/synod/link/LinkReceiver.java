@@ -12,9 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The receiving end of a link. It reassembles fragments into messages, hands each message out once and in order, and
- * acknowledges the fragments. If the receiver's state is lost, the sender can always repair the loss. A new receiver
- * begins at the oldest fragment that the sender still has, and skips a message whose beginning it missed. Not
- * thread-safe.
+ * acknowledges the fragments. The link recovers even if the receiver loses its state: a new receiver begins at the
+ * oldest fragment that the sender still has, and skips a message whose beginning it missed. Not thread-safe.
  */
 final class LinkReceiver {
 

@@ -20,8 +20,9 @@ final class LinkSender {
     private static final long FIRST_PROBE_NANOS = 50_000_000;
 
     /**
-     * The longest wait before an unacknowledged fragment is sent again as a probe. The wait doubles from the third
-     * probe on, up to this limit. It exceeds the limit only if the round trip requires a longer wait.
+     * The cap on the exponential backoff between probes. A probe is the retransmission of one fragment when nothing is
+     * acknowledged. The wait doubles from the third probe on. The cap never shortens the basic timeout, which follows
+     * from the round trip.
      */
     private static final long PROBE_NANOS_MAX = 200_000_000;
 
@@ -40,7 +41,10 @@ final class LinkSender {
      */
     private static final long LOSSY_NANOS = 5_000_000_000L;
 
-    /** A peer may be gone if it has acknowledged nothing for this long plus a few round trips. */
+    /**
+     * The link counts as stalled if the peer has acknowledged nothing for this long plus a few round trips. The peer
+     * may then be gone.
+     */
     private static final long STALLED_NANOS = 100_000_000;
 
     /** A fragment that was sent. It is kept until the peer has acknowledged it and all earlier fragments. */
@@ -97,7 +101,7 @@ final class LinkSender {
         this.queue = new SendQueue(pool, forClient);
         this.oldest = queue.end();
         this.next = oldest;
-        // Like the fragment numbers, the transmission numbers continue above those of a former link to the same peer.
+        // Transmissions have their own numbers, which also start above those of any former link to the same peer.
         this.sendings = (int) oldest;
         this.arrivedSending = sendings;
     }
@@ -208,8 +212,8 @@ final class LinkSender {
     }
 
     /**
-     * Queues lost fragments for retransmission. Returns the time at which the next fragment will count as lost if it is
-     * still unacknowledged. Returns {@link Long#MAX_VALUE} if there is no such fragment.
+     * Queues lost fragments for retransmission. Returns the time at which to check again, or {@link Long#MAX_VALUE} if
+     * no fragment in flight has been overtaken by a later transmission.
      */
     private long detectLoss(long nowNanos) {
         for (Sent first = first(flight); first != null && arrivedSending - first.sending > 0; first = first(flight)) {
@@ -273,8 +277,8 @@ final class LinkSender {
         boolean urgent = repeat || isUrgent(nowNanos);
         bytesSinceUrgent = urgent ? 0 : bytesSinceUrgent;
         if (urgent && !repeat && !control.paces()) {
-            // Let the window grow. With a larger window, fewer fragments ask for an immediate acknowledgement, so the
-            // peer can piggyback more acknowledgements on its other datagrams.
+            // Let the window grow, although it may not be full. With a larger window, fewer fragments ask for an
+            // immediate acknowledgement, so the peer can piggyback more acknowledgements on its other datagrams.
             control.onLimited(bytesInFlight, nowNanos);
         }
         control.onSent(fragment.bytes);
@@ -288,8 +292,8 @@ final class LinkSender {
      * so a fragment asks only if a quick answer is needed to open the window or to detect a loss.
      */
     private boolean isUrgent(long nowNanos) {
-        // If the round trip is too short for pacing, a requested acknowledgement arrives very soon. The sender can then
-        // put off the request until half of the window is in use.
+        // Ask after each quarter of the window. On a path too short for pacing, the answer comes so quickly that the
+        // request can wait until half of the window is in use.
         boolean needsRoom = bytesSinceUrgent >= control.windowBytes() / 4
                 && (control.paces() || bytesInFlight >= control.windowBytes() / 2);
         return needsRoom || bytesInFlight >= control.windowBytes()

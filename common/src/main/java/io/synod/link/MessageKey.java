@@ -18,14 +18,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the type of the message
  * @param ballot the message's ballot, if it has one
- * @param place the message's instance, or the first instance of a promise page; the client of a Forward; 0 for a Submit
+ * @param place the instance of an Accept or an Accepted; the first instance of a PromisePage; the client of a Forward;
+ *     0 for a Submit
  * @param detail distinguishes the message from other messages with the same {@code place}
  */
 record MessageKey(MessageType type, Ballot ballot, long place, long detail) {
 
     /**
-     * How many bytes at the start of a Submit's entries are hashed for its key. These bytes identify the first entry:
-     * they hold its session and its value numbers, or its nonce if the entry opens a session.
+     * How many leading bytes of a Submit's or a Forward's entries are hashed for the key. They are enough to identify
+     * the first entry, by its session and value numbers or, if it opens a session, by its nonce.
      */
     private static final int NAMING_BYTES = 32;
 

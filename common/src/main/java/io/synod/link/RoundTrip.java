@@ -6,8 +6,8 @@ import io.synod.role.RoundTripEstimator;
 
 /**
  * Measures the round trip to a peer from echoed timestamps, so a retransmission cannot make a sample ambiguous. Each
- * datagram carries a timestamp from its sender's clock. The peer echoes the newest timestamp once. The echo is that
- * timestamp plus the time that has passed since the timestamp reached the peer.
+ * datagram carries a timestamp from its sender's clock. The peer echoes the newest timestamp once, and adds the time
+ * for which it held the timestamp. The current time minus the echo is then the round trip.
  *
  * <p>The peer's own timestamp minus the echo is the one-way delay to the peer, plus the unknown offset between the two
  * clocks. When this value rises, datagrams are queueing on the way to the peer (as in RFC 6817). The value measures
@@ -18,8 +18,8 @@ final class RoundTrip {
     private static final long NANOS_PER_MICRO = 1_000;
 
     /**
-     * A timestamp is echoed only within this time of its arrival. After that, the two clocks may have drifted apart by
-     * more than a short round trip.
+     * A timestamp that arrived longer ago than this is not echoed. Over a longer time, the drift between the two clocks
+     * could exceed a short round trip and spoil the sample.
      */
     private static final long HELD_NANOS_MAX = 250_000_000;
 
@@ -30,9 +30,9 @@ final class RoundTrip {
     private static final long SAMPLE_NANOS_MAX = 2_000_000_000L;
 
     /**
-     * Before a sample is smoothed, it is capped at the present timeout plus this time. A quiet link gets only one
-     * sample a second, so an outlier fades slowly. Without the cap, a single pause of the peer would delay
-     * retransmissions by seconds, long after the pause had ended.
+     * Limits the effect of an outlier: before smoothing, a sample is capped at the current timeout plus this time.
+     * Outliers fade slowly on a quiet link, which gets only one sample a second. Without the cap, one pause of the peer
+     * would delay retransmissions by seconds, long after the pause had ended.
      */
     private static final long RISE_NANOS_MAX = 50_000_000;
     /**
@@ -67,8 +67,8 @@ final class RoundTrip {
     /** Processes the timestamp and the echo in a datagram from the peer. */
     void onTimes(int stampMicros, int echoMicros, long nowNanos) {
         if (knowsClock && stampMicros - heldStampMicros < 0 && nowNanos - heldSinceNanos <= SAMPLE_NANOS_MAX) {
-            // A later datagram has overtaken this datagram, so this datagram's delay is not typical of the path. Using
-            // its timestamps would lengthen the timeouts of both nodes for many round trips.
+            // Ignore a datagram that was overtaken by a later one. Its delay is not typical of the path, and would
+            // lengthen the timeouts of both nodes for many round trips.
             return;
         }
         knowsClock = true;

@@ -77,8 +77,8 @@ final class SendQueue {
         if (forClient && bytes >= CLIENT_BYTES_MIN && !pool.mayQueueForClient()) {
             return true;
         }
-        // Accept messages for a lagging acceptor are dropped. The acceptor then has no long backlog to work through
-        // when a quorum needs its vote.
+        // Drop accepts for a lagging acceptor, so that it has no long backlog to work through when a quorum needs its
+        // vote.
         return bytes >= BYTES_MAX
                 || key.type() == MessageType.ACCEPT && bytes >= LAG_BYTES && hasAnyOf(nowNanos - LAG_NANOS);
     }

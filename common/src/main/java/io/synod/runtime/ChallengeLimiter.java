@@ -6,9 +6,9 @@ import io.synod.protocol.NodeType;
 /**
  * Limits how often this node challenges each incarnation (one run of a node's process). An incarnation must answer a
  * challenge before this node acts on its datagrams. The limit applies to each incarnation separately. So an attacker
- * who replays the datagrams of one incarnation cannot block the challenges to another incarnation of the same node. If
- * two incarnations hash to the same slot, only the one that was challenged last is remembered. That can cause an extra
- * challenge, but never suppresses a challenge. Not thread-safe.
+ * who replays the datagrams of one incarnation cannot block the challenges to another incarnation of the same node.
+ * Incarnations are remembered in a hash table with one entry per slot. A collision can cause an extra challenge, but
+ * never suppresses one. Not thread-safe.
  */
 final class ChallengeLimiter {
 

@@ -14,10 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Issues and checks the tokens of challenges. This node acts on the datagrams of an unknown incarnation only after that
  * incarnation has sent a token back. The incarnation is then <em>admitted</em>. Issued tokens are not stored. A token
- * is a keyed hash (HMAC-SHA256, truncated to 64 bits). The hash covers the challenged node's id and incarnation, and
- * the time. It also covers the incarnation that is currently admitted under that id. If the challenged node has no
- * configured address (a client, for example), the hash covers the node's source address too. The key is a secret of
- * this process.
+ * is a keyed hash (HMAC-SHA256, truncated to 64 bits). The hash covers the time, the challenged node's id, and two
+ * incarnations of that node: the one being challenged, and the one currently admitted. For a node without a configured
+ * address, such as a client, it covers the source address too. The key is a secret of this process.
  */
 final class ChallengeTokens {
 

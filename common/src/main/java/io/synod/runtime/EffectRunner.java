@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Writes are added to the next group commit. At most one commit is in flight.
- *   <li>Messages that must wait for durability are queued behind the newest commit. The newest commit is the next group
- *       if that group has any writes, and otherwise the commit in flight. If there is neither, everything written so
- *       far is durable, and the messages are posted (passed on for sending) at once. Messages are queued before a
- *       commit is handed to storage, because storage may report the commit immediately.
+ *   <li>Messages that must wait for durability are queued behind the commit that holds the latest write, which is
+ *       either the next group or the commit in flight. If all writes are durable already, the messages are posted
+ *       (passed on for sending) at once. Messages are queued before a commit is handed to storage, because storage may
+ *       report the commit immediately.
  *   <li>If no commit is in flight, the next group is handed to storage, so that a store with its own thread starts to
  *       write before datagrams are sent.
  *   <li>Messages that need not wait are posted.
@@ -99,8 +99,8 @@ final class EffectRunner {
     }
 
     /**
-     * Returns whether storage expects a call of {@link Storage#commitHere} for the commit in flight. This method
-     * returns true only once for each commit, because {@code commitHere} may last longer than a round.
+     * Returns whether the loop must now call {@link Storage#commitHere} to perform the commit in flight. The result is
+     * true at most once for each commit, so that a later round does not start a commit that is still running.
      */
     boolean takeLeftCommit() {
         if (taken == handedOver || !isCommitInFlight() || !storage.leavesCommit()) {

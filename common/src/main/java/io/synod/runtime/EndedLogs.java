@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Recognizes acceptors that still belong to an ended log. A recovery or a restore ends a log, and starts a new log as
  * its successor. An acceptor of an ended log appears, for example, when a destroyed acceptor is brought back from a
- * copy. That acceptor keeps voting in its old log unless it is told that the log has ended. Most of its messages do not
- * say which log they belong to, so this class marks the acceptor as soon as one of its messages names an ended log.
+ * copy. It keeps voting in its old log unless it is told that the log has ended. Most of its messages do not name their
+ * log. So once a message does name an ended log, this class remembers that fact in {@link Peer#endedLog}.
  */
 final class EndedLogs {
 
@@ -39,9 +39,8 @@ final class EndedLogs {
     }
 
     /**
-     * Returns whether a peer is an acceptor of an ended log. The result is true once the peer has reported that its
-     * store belongs to an ended log. That report may be among the given messages, or in an earlier message of the
-     * peer's present incarnation.
+     * Returns whether a peer is an acceptor of an ended log. If one of the messages says that the peer's store belongs
+     * to an ended log, the peer is marked as such until it restarts.
      */
     boolean includeStoreOf(Peer from, List<Message> messages, Memberships known) {
         boolean any = continuation != null || known.continues().isKnown();

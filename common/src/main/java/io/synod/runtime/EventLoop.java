@@ -47,9 +47,8 @@ public final class EventLoop implements Runnable, CommitReports {
     private static final int TASKS_PER_ROUND_MAX = 256;
 
     /**
-     * The loop may sleep briefly, so that it can read several fragments of a long message at one wake-up. It does not
-     * sleep if its last read of the socket found more than this many datagrams. With so many datagrams the sleep would
-     * save little, and the receive buffer might overflow.
+     * The loop skips its brief sleep in {@link #rest} if the last read of the socket found more than this many
+     * datagrams. When datagrams arrive that fast, sleeping would save little, and the receive buffer might overflow.
      */
     private static final int REST_DATAGRAMS_MAX = 16;
     /** An idle loop runs a round at least this often, so that the time of its last round shows whether it is alive. */
@@ -124,7 +123,7 @@ public final class EventLoop implements Runnable, CommitReports {
         try {
             loopThread.start();
         } catch (OutOfMemoryError e) {
-            // The system has no room for another thread, so nobody else will close the transport.
+            // The thread could not be created. It would have closed the transport, so end the loop here instead.
             end(e);
             throw e;
         }
@@ -267,24 +266,24 @@ public final class EventLoop implements Runnable, CommitReports {
     }
 
     /**
-     * Runs a side task after the round, or wakes the task's own thread. The loop runs the task itself if the caller is
-     * the loop's thread and recent side tasks were quick. In all other cases the task's own thread is woken.
+     * Arranges for a side task to run. If the caller is the loop's thread and recent side tasks were quick, the loop
+     * runs the task itself after the round. Otherwise the task's own thread is woken.
      */
     public void runOrWake(SideTask task) {
         if (ownership.isHereOrAway()) {
             sideTasks.add(task);
         }
-        // Check again, because the loop's other thread may have taken over and looked at the queue just before the task
-        // was added.
+        // Check again: the loop's other thread may have taken over just before the task was added, and would then miss
+        // the task.
         if (!ownership.isHereOrAway() || isEnded()) {
             task.wake();
         }
     }
 
     /**
-     * A thread must call this method before it waits for a result of this loop. The caller may be the loop's own
-     * thread, in the middle of a side task. In that case the loop's second thread takes over the node at once, so that
-     * the result can still be produced.
+     * Prevents the loop from waiting for itself. Call this method before waiting for a result of the loop. If the
+     * caller is the loop's own thread, in the middle of a side task, the loop's other thread takes over the node at
+     * once and can produce the result.
      */
     public void beforeWaiting() {
         ownership.giveUp();
@@ -387,8 +386,7 @@ public final class EventLoop implements Runnable, CommitReports {
         try {
             answer.complete(call.call(nowNanos, effects));
         } catch (RuntimeException | Error e) {
-            // The exception reaches both the caller and the node. The node treats the exception like any other broken
-            // invariant.
+            // Report the exception to the caller, and rethrow it so that the node fails, as for any broken invariant.
             answer.completeExceptionally(e);
             throw e;
         }

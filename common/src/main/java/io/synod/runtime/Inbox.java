@@ -157,8 +157,8 @@ final class Inbox {
     }
 
     /**
-     * Returns whether the sender's messages may be given to the roles. The result is false while the sender knows a
-     * newer membership than this node, because the messages may depend on that membership (rule M3).
+     * Returns whether the sender's messages may be given to the roles. They are refused while the sender knows a newer
+     * membership than this node, because they may depend on it (rule M3).
      */
     private boolean isOfKnownMembership(Peer from, List<Message> messages, long nowNanos) {
         int senders = reader.membershipNumber();
@@ -181,10 +181,13 @@ final class Inbox {
     }
 
     /**
-     * Adopts the memberships of an update if they are newer and credible. An acceptor that knows no log yet trusts only
-     * the updates of other acceptors, because other kinds of node may remember a log that no longer exists. A client
-     * also adopts the memberships of a new log that continues the client's present log, because a client keeps running
-     * while a recovery starts that new log.
+     * Adopts the memberships in an update if they are newer and their log has not ended. There are two special cases:
+     * <ul>
+     *   <li>An acceptor that knows no log yet trusts only other acceptors, because other kinds of node may remember a
+     *       log that no longer exists.
+     *   <li>A client also adopts the memberships of its log's successor, because clients keep running while a recovery
+     *       replaces the log.
+     * </ul>
      */
     private void adopt(Peer from, MembershipUpdate update, long nowNanos) {
         Memberships known = node.memberships();
@@ -238,10 +241,11 @@ final class Inbox {
     }
 
     /**
-     * Handles a datagram whose sender has answered a challenge but uses a protocol level that this build does not
-     * speak. If the sender is not a client and knows a newer membership, this node stops, because any further action
-     * could be wrong. Otherwise this node answers any challenge. If the sender knows an older membership, this node
-     * also sends the newest membership, so that the sender can find out whether it must stop (rule M18).
+     * Handles a datagram from an admitted sender whose protocol level this build does not speak (rule M18). If the
+     * sender is not a client and knows a newer membership, this node stops, because any further action could be wrong.
+     *
+     * <p>Otherwise this node still answers challenges. It also sends its memberships to a sender that is behind, so
+     * that the sender can find out whether it must stop.
      */
     private RejectReason judgeOtherLevel() {
         int senders = reader.membershipNumber();
@@ -342,9 +346,8 @@ final class Inbox {
                 if (rejected == null) {
                     return null;
                 }
-                // Before a change of members, the leader sends challenges as probes, to check that nodes are reachable.
-                // A node may answer a probe before the node is admitted. That answer must not be counted as a wrong
-                // token.
+                // The response may answer a probe: a challenge by which the leader checks that a node is reachable
+                // before a change of members. Such a response admits nobody, but must not be counted as a wrong token.
                 rejected = Challenge.isProbe(response.token()) ? RejectReason.NOT_ADMITTED : rejected;
             } else if (message instanceof Challenge challenge) {
                 received = challenge;
@@ -384,8 +387,8 @@ final class Inbox {
     }
 
     /**
-     * Gives the roles a probe, or the response to a probe. A probe is a challenge by which the leader checks that a
-     * node is reachable. All other challenges serve only to admit a sender, so the roles do not get them.
+     * Passes a challenge or a response to the roles if it belongs to a probe, by which the leader checks that a node is
+     * reachable. Other challenges serve only to admit a sender, and do not concern the roles.
      */
     private void deliverProbe(Peer from, Message message, long token, long nowNanos) {
         if (Challenge.isProbe(token) && from.node.type() != NodeType.CLIENT) {

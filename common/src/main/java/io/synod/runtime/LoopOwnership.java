@@ -16,8 +16,8 @@ final class LoopOwnership {
 
     private static final long AWAY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
     /**
-     * How often the waiting thread checks whether to take over. The node may stay silent for this long plus
-     * {@code AWAY_NANOS_MAX}, which together is little more than one heartbeat interval.
+     * How often the standby thread checks whether to take over. At worst, the node is unattended for this time plus
+     * {@code AWAY_NANOS_MAX}. The sum is little more than one heartbeat interval.
      */
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
@@ -48,9 +48,8 @@ final class LoopOwnership {
     }
 
     /**
-     * Returns whether the calling thread drives the node. If the calling thread had left the node for a commit or a
-     * side task, this call also tries to reclaim the node. The attempt fails if the loop's other thread has taken over
-     * meanwhile.
+     * Returns whether the calling thread drives the node. A thread that comes back from a commit or a side task
+     * reclaims the node by this call, unless the loop's other thread has taken over meanwhile.
      */
     boolean isHere() {
         Thread self = Thread.currentThread();

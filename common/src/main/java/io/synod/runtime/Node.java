@@ -216,9 +216,9 @@ public final class Node {
 
     /** Switches the node to new memberships. They apply to the node's roles and to the datagrams that it sends. */
     void adopt(Memberships recorded, long nowNanos) {
-        // Until the first change of members, each node has its own lists of proposers and learners. That change makes
-        // the leader's lists apply to all nodes, and so would remove any node that the leader does not list. A proposer
-        // therefore extends its own lists by the proposers and learners that the acceptors list.
+        // A proposer also includes the proposers and learners that the acceptors list, so that the first change of
+        // members does not remove them by accident. Until that change, each node has its own lists of proposers and
+        // learners. From then on, the leader's lists apply to all nodes.
         Memberships newMemberships = recorded.withOwn(settings.type() == NodeType.PROPOSER
                 ? settings.layout().withProposersAndLearnersOf(recorded.newest().layout())
                 : settings.layout());
@@ -233,9 +233,8 @@ public final class Node {
             throw IncompatibleNodeException.ofQuorums(newest.quorums(), settings.quorums());
         }
         Continuation configured = settings.continuation();
-        // The configuration and the log must agree on the log's predecessor. If the log has no predecessor, the check
-        // is made only for the first membership that this node learns, because later memberships of that log would give
-        // the same result.
+        // The configuration and the log must agree on the log's predecessor. A log without a predecessor is checked
+        // only once, because its later memberships would give the same result.
         boolean wasJudged = memberships.number() > 0 && memberships.logId().equals(newMemberships.logId())
                 && !newMemberships.continues().isKnown();
         if (configured != null && settings.type() != NodeType.CLIENT && newest.number() > 0 && !wasJudged
@@ -252,8 +251,7 @@ public final class Node {
         }
         membershipsCommit = runner.commitOf(effects);
         if (changed) {
-            // Announce the memberships before any further message, because a peer that does not know them would drop
-            // that message.
+            // Announce the new memberships first, because a peer that lacks them drops all other messages of this node.
             guard.forEachConfigured(this::tellMemberships);
         }
     }

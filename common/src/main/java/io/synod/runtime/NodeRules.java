@@ -21,8 +21,8 @@ class NodeRules {
     }
 
     /**
-     * Returns whether a node sends its memberships to the sender. The memberships are sent whenever the two nodes have
-     * different membership numbers. The node that has missed a change then learns of that change (rule M3).
+     * Returns whether a node replies to a sender with its own memberships. It does so whenever their membership numbers
+     * differ, so that whichever node has missed a change learns of it (rule M3).
      */
     boolean tellsMemberships(int senders, int own) {
         return senders != own;
@@ -30,8 +30,8 @@ class NodeRules {
 
     /**
      * Returns whether a node may take part in a log. The node's configuration and the log must agree on how many
-     * instances the log inherited from its predecessor. If a learner kept more of the predecessor's instances than the
-     * log inherited, the learner would hold wrong values in the extra instances (rule M16).
+     * instances the log inherited from its predecessor. Otherwise a learner could keep too many of the predecessor's
+     * instances, whose values would be wrong in the new log (rule M16).
      */
     boolean fits(Memberships log, Continuation configured) {
         return log.continuesAs(configured);

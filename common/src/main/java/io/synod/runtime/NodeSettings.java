@@ -123,8 +123,8 @@ public record NodeSettings(
     }
 
     /**
-     * Returns settings with which datagrams are built on the heap. Heap buffers are the better choice for a process
-     * that starts and stops nodes repeatedly.
+     * Returns settings that make the node build its datagrams in heap buffers. Heap buffers are the better choice for a
+     * process that starts and stops nodes repeatedly.
      */
     public NodeSettings withHeapBuffers() {
         return new NodeSettings(type, id, incarnation, clusterId, layout, datagramBytesMax, false, bounds, keys, levels,

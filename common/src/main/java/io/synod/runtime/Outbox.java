@@ -40,8 +40,8 @@ final class Outbox {
      */
     private static final int RESPONSES = 16;
     /**
-     * If one link produces at least this many datagrams at a time, the datagrams are sent before the next link gets its
-     * turn. The link's peer can then process them while this node seals the datagrams for other peers.
+     * When a link produces at least this many datagrams, they are sent before the next link is served. The receiver can
+     * then process them while this node still seals the datagrams for other peers.
      */
     private static final int PUSHED_DATAGRAMS_MIN = 4;
 
@@ -181,9 +181,9 @@ final class Outbox {
     }
 
     /**
-     * Responds to a peer's challenge. The response is also repeated in the next rounds in which this node sends
-     * anything to that peer, because a single response could be lost. The peer would then drop all datagrams of this
-     * node until it had challenged this node again.
+     * Responds to a peer's challenge. In case the response is lost, it is repeated in the next {@link #RESPONSES}
+     * rounds that send anything to the peer. Without the repeats, one loss would make the peer drop all of this node's
+     * datagrams until the next challenge.
      */
     void respond(Peer peer, Challenge challenge) {
         ChallengeResponse response = new ChallengeResponse(challenge.token());
@@ -198,8 +198,8 @@ final class Outbox {
     }
 
     /**
-     * Adds this node's highest protocol level to the datagram. Only a client does so, and only while the log is at a
-     * lower level. An operator can then see which clients an upgrade would cut off.
+     * On a client, adds the client's highest protocol level to the datagram if the log runs at a lower level. This lets
+     * an operator see which clients are ready for an upgrade, and which would be cut off.
      */
     private void tellLevel(DatagramWriter writer) {
         if (settings.type() == NodeType.CLIENT && memberships.newest().level() < settings.levels().highest()) {
@@ -223,9 +223,8 @@ final class Outbox {
     }
 
     /**
-     * Sends one small message immediately, to the source address of a received datagram. This method is for a sender
-     * that has not answered a challenge yet and has no configured address. Such a sender is a client, or a node that is
-     * neither configured nor a member.
+     * Sends one small message immediately, to the source address of a received datagram. This is how a challenge
+     * reaches a sender without a configured address: a client, or a node that is neither configured nor a member.
      */
     void sendSingle(NodeId to, SocketAddress address, Message message) {
         DatagramWriter writer = take();

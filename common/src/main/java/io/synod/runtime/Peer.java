@@ -70,8 +70,8 @@ final class Peer {
     final TokenBucket challenges = new TokenBucket(CHALLENGES_MAX, CHALLENGE_NANOS);
 
     /**
-     * For each configured key, the last cipher that was derived for a datagram and then failed to decrypt it.
-     * {@link Seals} keeps the cipher to avoid deriving it again.
+     * For each configured key, the last newly derived cipher that failed to decrypt a datagram. {@link Seals} keeps it
+     * so that further such datagrams do not each cost a derivation.
      */
     final @Nullable DatagramCipher[] unproven = new @Nullable DatagramCipher[KeyRing.KEYS_MAX];
 

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An incarnation is admitted once it has answered a <em>challenge</em> by sending back the token that the challenge
  * contains. Only a running process can do that. So a late datagram of an earlier incarnation is not acted on, and does
- * not displace the current incarnation. An admitted incarnation's datagrams count as replays if their sequence numbers
- * are lower than the sequence number of its answer. So this node also refuses the replay of a datagram that was first
- * sent before this node started. An incarnation that was replaced is never admitted again.
+ * not displace the current incarnation. All datagrams that an incarnation sent before its answer count as replays,
+ * judged by their sequence numbers. This also protects a restarted node, which has forgotten which datagrams it has
+ * seen. An incarnation that was replaced is never admitted again.
  *
  * <p>A <em>stranger</em> is a node that is neither configured nor a member, and has missed a change of members. Like a
  * client, a stranger is challenged and admitted at its source address. This node then sends the memberships to the
@@ -88,8 +88,8 @@ final class PeerGuard {
     }
 
     /**
-     * Adds all members to the known nodes. Removed members stay known, because a member may have been down when it was
-     * removed. When such a node comes back, this node can tell it of its removal.
+     * Adds all members to the known nodes. Removed members stay known, so that a node that was removed while it was
+     * down can be told so when it comes back.
      */
     void use(Memberships memberships) {
         membershipNumber = memberships.number();
@@ -300,10 +300,10 @@ final class PeerGuard {
     }
 
     /**
-     * Returns whether this node may now challenge the current datagram's sender, a node that is not admitted yet. If
-     * the result is true, the challenge is counted as sent. If the sender has no configured address, the challenge goes
-     * to the datagram's source address, which may be forged. To prevent amplification attacks, such a challenge is sent
-     * only if the received datagram is at least as long as the challenge.
+     * Returns whether the sender of the current datagram may be challenged now, and if so counts the challenge as sent.
+     *
+     * <p>A sender without a configured address is challenged at the datagram's source address, which may be forged. To
+     * prevent amplification attacks, it is challenged only if its datagram is at least as long as the challenge.
      */
     boolean mayChallenge(DatagramReader header, long nowNanos) {
         Peer named = peer;

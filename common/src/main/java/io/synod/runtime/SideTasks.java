@@ -13,8 +13,8 @@ final class SideTasks {
 
     private static final long QUICK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(2);
     /**
-     * After a slow side task, the loop leaves side tasks to their own threads for a while. The length of that pause is
-     * the slow task's duration times this factor, up to {@code PAUSE_NANOS_MAX}.
+     * After a slow side task, the loop leaves side tasks to their own threads for a while. The pause is this many times
+     * as long as the slow task took, but at most {@code PAUSE_NANOS_MAX}.
      */
     private static final int PAUSE_FACTOR = 10;
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);

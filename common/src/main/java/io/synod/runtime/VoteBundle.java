@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back the votes that a peer is not waiting for, so that the votes of several instances are sent together as a
- * <em>bundle</em>. Votes are held back only while instances follow each other closely. Bundling saves work, because
- * each datagram wakes the receiving process. Reads no clock. Not thread-safe.
+ * <em>bundle</em>. This saves work, because each datagram wakes the receiving process. Votes are held back only while
+ * instances follow each other closely. Reads no clock. Not thread-safe.
  */
 final class VoteBundle {
 
     /**
-     * A bundle is sent as soon as it gets a vote whose instance number is a multiple of this constant. So all acceptors
-     * end their bundles at the same instances. The constant equals the default number of small batches that a leader
-     * has in flight at a time.
+     * A bundle ends at each instance whose number is a multiple of this constant, so that all acceptors end their
+     * bundles at the same instances. The value matches the number of small batches that a leader keeps in flight by
+     * default.
      */
     private static final int INSTANCES = 4;
     /**
@@ -26,8 +26,8 @@ final class VoteBundle {
      */
     static final long HELD_NANOS_MAX = 3_999_000;
     /**
-     * A bundle waits at least this long for its next vote. If no vote comes during the wait, the bundle is sent. Such a
-     * gap between votes is called a <em>lull</em>.
+     * The minimum time that a bundle waits for its next vote. If the wait times out, which is called a <em>lull</em>,
+     * the bundle is sent as it is.
      */
     static final long LULL_NANOS_MIN = 999_000;
     /** The wait for the next vote, as a multiple of the smoothed interval between votes. */
@@ -35,16 +35,18 @@ final class VoteBundle {
     /** Each interval between two votes has the weight {@code 1 / SMOOTHING} in the smoothed interval. */
     private static final int SMOOTHING = 8;
     /**
-     * The initial length of a pause in bundling, in votes. An application may depend on a vote that is held back. For
-     * example, it may read each value from a learner before it submits the next value. The bundle then waits in vain
-     * for its next vote, which is a lull. So bundling pauses after each lull. If another lull follows soon after a
-     * pause, the next pause is twice as long, up to {@code PAUSE_VOTES_MAX}.
+     * The initial length of a pause in bundling, counted in votes.
+     *
+     * <p>Bundling pauses after each lull, because holding back a vote may itself have caused the lull. For example, an
+     * application may read each value from a learner before it submits the next, so that no new vote comes until the
+     * held vote is sent. If another lull follows soon after a pause, the next pause is twice as long, up to
+     * {@code PAUSE_VOTES_MAX}.
      */
     private static final int PAUSE_VOTES_AT_FIRST = 64;
     private static final int PAUSE_VOTES_MAX = 256;
     /**
-     * If this many votes were bundled without a lull, bundling is probably not the cause of the next lull. The pause
-     * after that lull then lasts only {@code PAUSE_VOTES_MIN} votes.
+     * A lull that comes after at least this many bundled votes was probably not caused by bundling. Bundling then
+     * pauses for only {@code PAUSE_VOTES_MIN} votes.
      */
     private static final int PROVING_VOTES = 2 * INSTANCES;
     private static final int PAUSE_VOTES_MIN = 4;
@@ -66,9 +68,9 @@ final class VoteBundle {
     /**
      * Adds a vote that the peer is not waiting for.
      *
-     * @param hasShortLink whether this node has a link to the peer, and that link has a short round trip. Only then may
-     *     the bundle wait longer than {@code LULL_NANOS_MIN} for its next vote. A longer wait would stall the pipeline
-     *     of a distant leader, and would cause a leader without a link to retransmit its accepts
+     * @param hasShortLink whether the peer is reached over a link with a short round trip. If not, the bundle waits
+     *     only {@code LULL_NANOS_MIN} for its next vote. With a longer wait, a distant leader's pipeline would stall,
+     *     and a leader without a link would retransmit its accepts
      */
     void add(Accepted vote, boolean hasShortLink, long nowNanos) {
         lullNanosMax = hasShortLink ? HELD_NANOS_MAX : LULL_NANOS_MIN;
@@ -89,8 +91,8 @@ final class VoteBundle {
         if (message instanceof Accepted vote) {
             count(vote, nowNanos);
         } else if (message instanceof ReadAnswer) {
-            // Pause bundling, because the peer is performing a linearizable read. Another acceptor's answer may name an
-            // instance that this acceptor is about to accept, and the read may then need this acceptor's vote.
+            // Pause bundling, so as not to delay the peer's linearizable read. The read may need one of this acceptor's
+            // next votes, because another acceptor's answer may name an instance that this acceptor has yet to accept.
             votes = Math.min(votes, -PAUSE_VOTES_AT_FIRST);
         }
     }

@@ -18,8 +18,8 @@ public final class DatagramBatch {
     static final int ROOM_BYTES = 65_508;
 
     /**
-     * The maximum number of datagrams that Linux returns in one call. A batch has this many spare slots beyond its
-     * limit.
+     * The maximum number of datagrams that Linux returns in one call. A batch has this many spare slots, because the
+     * last call may take it beyond {@code datagramsMax}.
      */
     private static final int RECEIVED_TOGETHER_MAX = 128;
 
@@ -36,7 +36,7 @@ public final class DatagramBatch {
     /**
      * Creates an empty batch.
      *
-     * @param datagramsMax how many datagrams the batch holds at most, 1 or more
+     * @param datagramsMax the number of datagrams at which the batch counts as full, 1 or more
      * @param bytesMax how many bytes all its datagrams may have together; enough for at least one datagram of the
      *     largest size
      */

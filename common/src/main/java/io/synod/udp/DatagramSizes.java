@@ -21,8 +21,8 @@ public final class DatagramSizes {
 
     /**
      * Returns the size in bytes of the largest datagram that a socket should send. The size follows from the MTU of the
-     * interface that has the socket's address. For the wildcard address, the smallest MTU of all interfaces that are up
-     * is used instead. In that case the size is also limited to what fits into an Ethernet frame.
+     * interface that has the socket's address. For the wildcard address, the datagram must fit both an Ethernet frame
+     * and the smallest MTU of the active interfaces.
      */
     public static int of(InetAddress bind) {
         try {

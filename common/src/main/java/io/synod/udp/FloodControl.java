@@ -3,14 +3,13 @@ package io.synod.udp;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Detects a flood of refused datagrams, and limits the time that the node spends on the flood. A datagram counts as
- * refused if the node does not act on it. A flood begins when many datagrams are refused. During a flood, the node
- * spends only a small share of its time on reading datagrams from unknown sources (defined below). The flood ends when
- * the node has kept up with those datagrams for a while.
+ * Detects a flood of refused datagrams, and limits the time that the node spends on it. A datagram counts as refused if
+ * the node does not act on it.
  *
- * <p>During a flood, each source whose datagrams are acted on gets its own socket ({@link SourceSockets}). All other
- * sources are <em>unknown</em>. At the start of the flood, the node still reads all datagrams as usual, to find out
- * which sources get a socket. Reads no clock. Not thread-safe.
+ * <p>A flood begins when many datagrams are refused. At first the node still reads everything, and gives each source of
+ * valid datagrams its own socket ({@link SourceSockets}). All other sources are called <em>unknown</em>. After this
+ * first phase, the node spends only a small share of its time on reading from unknown sources. The flood ends when that
+ * share has been enough to keep up with them for a while. Reads no clock. Not thread-safe.
  */
 final class FloodControl {
 
@@ -69,8 +68,8 @@ final class FloodControl {
     }
 
     /**
-     * Records how many datagrams were refused in one read. Normally the caller counts all datagrams. During a flood it
-     * counts only the datagrams of unknown sources.
+     * Records the result of one read, which may begin or end a flood. During a flood, the counts must cover only the
+     * datagrams of unknown sources.
      *
      * @param read how many datagrams were read
      * @param refused how many of them were not acted on
@@ -95,8 +94,8 @@ final class FloodControl {
             return;
         }
         nextReadNanos = nowNanos + Math.max(PAUSE_NANOS_MIN, (SHARE - 1) * spentNanos);
-        // Unread datagrams prolong the flood only if most datagrams of this read were refused. If most were valid, the
-        // node is behind because of real load.
+        // A backlog in the socket prolongs the flood only if most datagrams of this read were refused. If most were
+        // valid, the backlog comes from real load.
         if (many || (!all && 2 * refused > read)) {
             quietSinceNanos = nowNanos;
         } else if (nowNanos - quietSinceNanos > QUIET_NANOS) {

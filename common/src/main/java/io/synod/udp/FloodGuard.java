@@ -91,9 +91,9 @@ final class FloodGuard {
     }
 
     /**
-     * Fills an empty batch from two kinds of socket. The sockets that each serve one known source are always read. The
-     * common socket, which serves all unknown sources, is read only when {@link FloodControl} allows it. Datagrams from
-     * the common socket fill at most half of the batch. The two kinds of socket take turns in being read first.
+     * Fills an empty batch from the per-source sockets and the common socket, alternating which of them go first. The
+     * per-source sockets are always read. The common socket is read only when {@link FloodControl} allows it, and fills
+     * at most half of the batch.
      */
     void receive(DatagramBatch batch, int datagramsMax) throws IOException {
         begunNanos = nanoClock.getAsLong();
@@ -151,10 +151,9 @@ final class FloodGuard {
     }
 
     /**
-     * Ends the flood, which takes two calls of this method. The first call counts the datagrams that the kernel dropped
-     * at the per-source sockets. The second call closes those sockets. Counting takes a while, and more datagrams
-     * arrive meanwhile. The loop reads those datagrams between the two calls, so that closing the sockets does not lose
-     * them.
+     * Ends the flood in two steps. The first call counts the kernel's drops at the per-source sockets, and the second
+     * call closes those sockets. Between the calls, the loop reads the datagrams that arrived during the slow count.
+     * They would otherwise be lost with the sockets.
      */
     private void endOnceCounted() throws IOException {
         if (areDropsCounted) {

@@ -13,12 +13,12 @@ public interface NameResolver {
 
     /**
      * Returns the system's resolver. By default Java caches a successful lookup for 30 s and a failed lookup for 10 s.
-     * This method lowers these times to 5 s and 1 s for the whole JVM. If either time already differs from Java's
-     * default, the application has configured that time, and this method leaves it unchanged.
+     * This method lowers these times to 5 s and 1 s for the whole JVM. A time that already differs from Java's default
+     * is left alone, because the application must have set it.
      */
     static NameResolver system() {
-        // If the application has set this system property, leave the security property unset, because the security
-        // property would override the application's setting.
+        // Respect a time that the application has set by this system property. Setting the security property would
+        // override it.
         if (System.getProperty("sun.net.inetaddr.ttl") == null) {
             replaceDefault("networkaddress.cache.ttl", null, "5");
         }

@@ -21,8 +21,8 @@ final class Offload {
     private static final String LINKING = "NIO (the native calls are being linked)";
 
     /**
-     * Sending several datagrams in one call can fail for a destination. Once it has failed for this many destinations,
-     * datagrams are sent one by one to all destinations.
+     * Once sending several datagrams in one call has failed for this many destinations, it is turned off for all
+     * destinations.
      */
     private static final int EXCEPTED_MAX = 64;
 
@@ -81,7 +81,10 @@ final class Offload {
         }
     }
 
-    /** Switches to the native calls if they are linked. Call this method only while no other socket shares the port. */
+    /**
+     * Switches to the native calls if they are linked. Call this method only while no other socket shares the port,
+     * because {@link OffloadSocket} finds the channel's descriptor by its address.
+     */
     void adopt() {
         if (linked) {
             linked = false;

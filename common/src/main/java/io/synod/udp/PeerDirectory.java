@@ -70,9 +70,8 @@ public final class PeerDirectory implements AutoCloseable {
     public static final long RESOLVE_INTERVAL_NANOS = 1_000_000_000L;
 
     /**
-     * The names of all peers are looked up once in this many rounds of lookups. Looking up only silent peers would not
-     * be enough. A peer that has moved to another address receives nothing from this node, but it can still send, so it
-     * may never appear silent.
+     * Every name is looked up at least once in this many rounds of lookups, even if its peer is not silent. A peer that
+     * has moved to another address can still send to this node, so silence alone would not reveal the move.
      */
     static final int LOOKUPS_PER_FULL = 10;
 
@@ -97,8 +96,8 @@ public final class PeerDirectory implements AutoCloseable {
      *
      * @param peers the configured nodes
      * @param resolver looks up names
-     * @param onMove is called when a peer gets a new address. Its arguments are the peer and the previous address. It
-     *     is also called when a lookup fails for a peer that has no address yet. It runs on the directory's thread
+     * @param onMove is called with a peer and its previous address when the peer gets a new address. It is also called
+     *     when a lookup fails for a peer that has no address yet. It runs on the directory's thread
      */
     public PeerDirectory(Map<NodeId, PeerAddress> peers, NameResolver resolver,
             BiConsumer<Peer, @Nullable InetSocketAddress> onMove) {

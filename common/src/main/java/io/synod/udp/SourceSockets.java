@@ -36,14 +36,14 @@ final class SourceSockets {
     private static final int RECEIVE_BUFFER_BYTES_MAX = 2 << 20;
 
     /**
-     * A source that has been silent for this long can lose its socket to a new source. That happens only when no more
-     * sockets may be opened.
+     * When the limit on sockets is reached, a source that has been silent for this long can lose its socket to a new
+     * source.
      */
     static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * How long a source's new socket may stay without its first datagram. If the socket has received nothing after this
-     * time, and the source's datagrams still arrive at the common socket, the new socket counts as broken.
+     * A source's new socket counts as broken if it has received nothing after this long, although the source's
+     * datagrams keep arriving at the common socket.
      */
     static final long UNUSED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -205,8 +205,8 @@ final class SourceSockets {
     }
 
     /**
-     * Completes the closing of channels. A closed channel that is registered keeps receiving until its selector's next
-     * selection.
+     * Makes the selector release the closed channels. Until its next selection, their sockets stay open in the kernel
+     * and keep receiving datagrams.
      */
     private void releaseClosed() throws IOException {
         selector.selectNow(ready -> {});
