@@ -102,7 +102,7 @@ final class Annotations {
             Command command = method.getAnnotation(Command.class);
             boolean isQuery = method.isAnnotationPresent(Query.class);
             boolean isOperation = command != null || isQuery || Modifier.isAbstract(method.getModifiers());
-            // Skip a bridge method to avoid a duplicate: it has the same annotations as the method that it calls.
+            // A bridge method has the same annotations as the method that it calls, so it would be a duplicate.
             if (!isOperation || method.isBridge() || isOfObject(method) || method.getDeclaringClass() == Snapshots.class
                     || method.getDeclaringClass() == Migration.class) {
                 continue;
@@ -119,9 +119,8 @@ final class Annotations {
     }
 
     /**
-     * Returns whether a method is one of the public methods of {@link Object}, such as {@code toString}. A method that
-     * is marked as a command or a query does not count. A proxy answers the methods of {@code Object} by itself, even
-     * if the interface redeclares them.
+     * Returns whether a method redeclares a public method of {@link Object}, such as {@code toString}, without
+     * {@link Command} or {@link Query}. Such a method needs no annotation, because the proxy answers it directly.
      */
     private static boolean isOfObject(Method method) {
         return Arrays.stream(Object.class.getMethods()).anyMatch(own -> own.getName().equals(method.getName())

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An atomic append. It consists of values, conditions and moves. A move changes the stored position of a consumer.
- * Either all these parts take effect at one place in the log, or no part takes effect. An {@code Append} is immutable,
+ * An atomic write to the log. It consists of values, conditions, and moves, which change the stored positions of
+ * consumers. Either all these parts take effect at one place in the log, or none does. An {@code Append} is immutable,
  * so each method returns a new append. The limits on an append are checked when it is
  * {@linkplain Log#append(Append) appended}.
  *
@@ -97,8 +97,8 @@ public final class Append<T> {
     }
 
     /**
-     * Adds the condition that the streams of an earlier read have received no value since that read. The read
-     * must have named each stream in full, and not by a prefix such as {@code booking-*}.
+     * Adds the condition that no value has been appended to the history's streams since they were read. The read must
+     * have named each stream in full, and not by a prefix such as {@code booking-*}.
      */
     public Append<T> ifUnchanged(History<?> history) {
         if (history.streams().isEmpty()) {

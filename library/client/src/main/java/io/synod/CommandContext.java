@@ -7,10 +7,11 @@ import java.time.Instant;
 import java.util.function.Consumer;
 
 /**
- * Lets the code of a replicated object read the time and the active version, set timers and emit events. For the same
- * command, every copy of the object gets the same answers. The only exception is {@link #isReplay}. Call the methods of
- * this class only while the library is running the object's code, such as a command, and only on the thread that runs
- * that code. Anywhere else the methods throw {@link IllegalStateException}.
+ * Lets the code of a replicated object read the time and the active version, set timers and emit events. Except for
+ * {@link #isReplay}, each method gives the same answer at every copy during the same command.
+ *
+ * <p>The methods work only on a thread on which the library is currently running the object's code, such as a command.
+ * Anywhere else they throw {@link IllegalStateException}.
  *
  * <pre>{@code
  * public void hold(String seat, String user) {
@@ -44,23 +45,23 @@ public final class CommandContext {
         return Instant.ofEpochMilli(scope().millis());
     }
 
-    /** Returns whether the log has a time. {@link #now} and {@link #setTimer} throw if the log has no time. */
+    /** Returns whether the log has recorded a time yet. Until it has, {@link #now} and {@link #setTimer} throw. */
     public static boolean hasTime() {
         return scope().hasTime();
     }
 
     /**
      * Returns whether the command was already in the log when this copy started. This is the only method of this class
-     * whose answer differs between copies, so neither the state nor a result may depend on the answer. Use this method
-     * for side effects outside the state, such as logging and counting.
+     * whose answer differs between copies, so neither the state nor a result may depend on the answer. Use it to avoid
+     * repeating side effects, such as logging, when a restarted copy replays the log.
      */
     public static boolean isReplay() {
         return scope().isReplay();
     }
 
     /**
-     * Returns the number of the active {@link Version}. This process may already run the code of a higher version.
-     * Until the higher version is activated, its code must behave like the active version.
+     * Returns the number of the active {@link Version}. During a rollout, this process may already run the code of a
+     * higher version. That code must keep the old behaviour until this method returns the higher number.
      */
     public static int activeVersion() {
         return scope().activeVersion();

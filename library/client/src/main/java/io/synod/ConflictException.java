@@ -57,9 +57,9 @@ public final class ConflictException extends SynodException {
     }
 
     /**
-     * Writes the conflicts as plain data after the fields. An earlier version of the library skips such data. If the
-     * conflicts were written as objects, that version would fail to read the exception, because {@link Conflict} is not
-     * serializable there.
+     * Writes the conflicts as plain data, so that earlier versions of the library can still read this exception. They
+     * skip plain data after the fields, but would fail on a {@link Conflict} object, which is not serializable in those
+     * versions.
      */
     private void writeObject(ObjectOutputStream out) throws IOException {
         out.defaultWriteObject();

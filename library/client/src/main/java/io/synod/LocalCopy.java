@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Runs one copy of a replicated object without a cluster. The copy runs calls that are encoded as bytes, and it saves
  * and restores snapshots.
  *
- * <p>The version of the object's code is always the active version. The time stands still at the beginning of 1970, so
- * no timer fires. Events are discarded. This class is not thread-safe.
+ * <p>The {@link Version} of the object's class is active from the start. The time stands still at the beginning of
+ * 1970, so no timer fires. Events are discarded. This class is not thread-safe.
  */
 public final class LocalCopy<T> {
 
@@ -42,8 +42,8 @@ public final class LocalCopy<T> {
     }
 
     /**
-     * Passes a recording proxy to {@code code}, and returns each call on that proxy as bytes. The calls do not run, so
-     * each of them returns zero, false or null to {@code code}.
+     * Records the calls that {@code code} makes on its argument, and returns each call as bytes. The calls do not run,
+     * so {@code code} gets zero, false or null as their results.
      *
      * @throws IllegalArgumentException if an argument cannot be stored
      */

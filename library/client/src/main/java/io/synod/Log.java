@@ -52,9 +52,9 @@ public final class Log<T> {
      * proposer if it has to. The values of one thread appear in the log in the order in which the thread appended them.
      * The call blocks while 16 MB of earlier values are still waiting for their outcome.
      *
-     * @return a future of the value's position. The position's index comes from a learner. If no learner answers in
-     *     time, the position has the right {@linkplain Position#instance instance}, but its index is 0. The future
-     *     fails with a {@link RefusedException} if the value is certainly not in the log, and with an
+     * @return a future of the value's position. The library has to ask a learner for the index. If none answers in
+     *     time, the index is reported as 0, and only the {@linkplain Position#instance instance} is reliable. The
+     *     future fails with a {@link RefusedException} if the value is certainly not in the log, and with an
      *     {@link UnknownOutcomeException} if the value may be in the log. Callbacks of the future run on a thread of
      *     this library, and should not block that thread
      */
@@ -98,13 +98,13 @@ public final class Log<T> {
      * Appends values with their streams and headers atomically, provided that the append's conditions hold.
      *
      * <p>The first call of this method in a process waits until learners have confirmed that the cluster supports
-     * streams. A call may also wait for a learner to confirm that the append's positions are valid in the current log,
-     * because a restore may have replaced the log unnoticed. That check is skipped if an atomic append of this
-     * connection succeeded in the same log within the last two seconds.
+     * streams. A call may also wait while a learner checks the append's positions, because the log may have been
+     * restored from a backup since they were read. The check is skipped for two seconds after each atomic append that
+     * this connection completes in the same log.
      *
-     * <p>If a condition names an old position, the cluster may refuse the append although the stream is unchanged. The
-     * library then submits the append again with a newer position. In that case the append can end up in the log after
-     * values that the same thread appended later.
+     * <p>The cluster checks conditions against a table of recently written streams only. So it may refuse a condition
+     * with an old position although the stream is unchanged. The library then submits the append again with a newer
+     * position. In that case the append can end up in the log after values that the same thread appended later.
      *
      * @return a future of the position of the first value; the other values follow in the same
      *     {@linkplain Position#instance instance}. For an append without values, the future has the position that a
@@ -149,8 +149,8 @@ public final class Log<T> {
 
     /**
      * Returns the id of the log that an append's positions belong to, or {@link LogId#UNKNOWN} if the append has no
-     * positions. After a recovery, the positions may belong to different logs. In that case this method asks a learner
-     * to check each position separately, and returns {@code UNKNOWN}.
+     * positions. A recovery begins a new log, so an append may mix positions of the old and the new log. In that case
+     * this method asks a learner to check each position separately, and returns {@code UNKNOWN}.
      */
     private LogId logOf(Append<? extends T> append) throws StreamCalls.ImpossibleException, InterruptedException {
         List<Position> positions = Stream.concat(append.conditions.stream().map(Append.Condition::since),
@@ -292,8 +292,8 @@ public final class Log<T> {
 
     /**
      * Returns a reader for the values that are appended from now on. The call waits until the acceptors have reported
-     * where the log ends. If too few acceptors answer within 15 seconds, the call still returns a reader. On its first
-     * read, that reader begins at the current end of a learner's log.
+     * where the log ends. If too few acceptors answer within 15 seconds, the reader instead begins wherever its
+     * learner's log ends at the time of the first read.
      */
     public LogReader<T> readNew() {
         appender.submitAll();

@@ -61,9 +61,11 @@ public final class LogConsumer<T> implements AutoCloseable {
     /**
      * Passes each value to the handler, until this consumer is closed or the thread is interrupted. The position is
      * stored once a second, and when the consumer is closed. So after a crash, the handler gets the values of the last
-     * second again. If the handler throws, this method throws that exception, and the next run begins with the value
-     * that failed. But if the exception is a {@link SynodException}, the position is not stored, so the next run may
-     * repeat values, as it does after a crash.
+     * second again.
+     *
+     * <p>If the handler throws, this method stores the position and rethrows, so the next run begins with the value
+     * that failed. After a {@link SynodException}, however, it does not store the position, and the next run may repeat
+     * earlier values too.
      *
      * @throws ConflictException if another reader or an operator has moved the consumer
      * @throws LogGoneException if retention has dropped the values at the consumer's position
@@ -76,9 +78,9 @@ public final class LogConsumer<T> implements AutoCloseable {
     }
 
     /**
-     * Passes each value to the function {@code step}, as {@link #forEach} does, and submits the append that the step
-     * returns. The same append also moves the consumer past the value, so the append takes effect exactly once. The
-     * step may add conditions to its append. If such a condition fails, the step is called again with the same value.
+     * Reads as {@link #forEach} does, and writes a result for each value to the log exactly once. The function
+     * {@code step} returns the result as an append, and the consumer moves past the value as part of that append. If
+     * the step adds a condition that fails, the step is called again with the same value.
      *
      * @param step returns the append for a value, or null if there is nothing to append
      */

@@ -1,7 +1,7 @@
 package io.synod;
 
 /**
- * Thrown when this process's version of a replicated object is not active yet. A command that needs this version has
+ * Thrown when this process's version of a replicated object is not active yet. If you called a command, it has
  * certainly not run, and you may call it again after the activation.
  */
 public final class NotActiveException extends SynodException {

@@ -90,9 +90,8 @@ public final class Replicated<T> implements AutoCloseable {
 
     /**
      * Calls one command as {@link #async(Function)} does, but holds the command back briefly so that it can be sent
-     * together with the next command. Use this method when the same thread often calls another command right
-     * afterwards, for example after releasing a lock. The command is held back for 10 to 20 ms at most, and commands
-     * keep their order.
+     * together with the next command. Use it for a command that the same thread usually follows with another, such as
+     * the release of a lock. The command is held back for 10 to 20 ms at most, and commands keep their order.
      */
     public <R> CompletableFuture<R> asyncWithNext(Function<T, R> command) {
         return async(command, Sending.WITH_NEXT);
@@ -199,8 +198,8 @@ public final class Replicated<T> implements AutoCloseable {
     }
 
     /**
-     * Closes this copy. The copies in other processes keep running. The call waits up to a second for pending commands
-     * of {@link #asyncWithNext}, and up to another second to store a last snapshot.
+     * Closes this copy. The copies in other processes keep running. The call waits up to a second for commands that
+     * {@link #asyncWithNext} has left pending, and up to another second to store a last snapshot.
      */
     @Override
     public void close() {

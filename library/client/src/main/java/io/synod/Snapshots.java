@@ -6,7 +6,7 @@ import java.io.OutputStream;
 
 /**
  * Lets a replicated object write its own snapshots. If an object does not implement this interface, its snapshots hold
- * all its fields except the transient ones. Neither method is called while a command runs.
+ * all its fields except the transient ones. The library calls {@link #save} and {@link #restore} only between commands.
  */
 public interface Snapshots {
 

@@ -121,8 +121,8 @@ public final class Synod implements AutoCloseable {
     /**
      * Starts a client node.
      *
-     * @param forApplication whether the outcomes of the submitted values go directly to the application. Such an
-     *     outcome must include the value's index within its instance, so the node may have to ask a learner for that
+     * @param forApplication true for the node that appends the application's values, false for the node that submits
+     *     commands. The application needs each value's full position, so its node may have to ask a learner for the
      *     index
      */
     private OwnNode start(boolean forApplication) {
@@ -178,7 +178,7 @@ public final class Synod implements AutoCloseable {
         Replicated<T> replicated = new Replicated<>(copy,
                 new ReplicatedObject<>(name, copy, node.appender(), node.log(), learners), node.appender()::callBack);
         synchronized (this) {
-            // A closed copy would otherwise keep its whole state in memory for as long as this connection lives.
+            // Forget closed copies, or their state would stay in memory for as long as this connection lives.
             open.removeIf(Replicated::isClosed);
             open.add(replicated);
         }

@@ -17,11 +17,14 @@ import java.util.function.LongFunction;
 public final class Lease implements AutoCloseable {
 
     /**
-     * The safety margin, as a fraction of the lease's length. The lease ends this much earlier for its holder than for
-     * other processes. The margin allows for clocks that run at different speeds.
+     * The holder treats a lease as shorter by this fraction of its length. The margin allows for clocks that run at
+     * different speeds in different processes.
      */
     private static final double MARGIN = 0.1;
-    /** Limits the attempts to confirm a lease, because a lease shorter than a round trip can never be confirmed. */
+    /**
+     * How many renewals {@link #confirm} tries. Without a limit, it would never return for a lease that is shorter than
+     * a round trip.
+     */
     private static final int CONFIRMATIONS_MAX = 3;
 
     private final Locks locks;
@@ -31,8 +34,8 @@ public final class Lease implements AutoCloseable {
     /** Held while a renewal is sent, so that renewals reach the log in the order in which this process made them. */
     private final ReentrantLock sending = new ReentrantLock();
     /**
-     * Counts the changes of the lease's length. If the length changes while a renewal is in flight, the answer to that
-     * renewal does not extend the lease.
+     * Counts the changes of the lease's length, so that outdated renewals can be recognized. A renewal extends the
+     * lease only if this count is the same at its answer as when it was sent.
      */
     private final AtomicLong term = new AtomicLong();
     private volatile long leaseMillis;
@@ -58,9 +61,8 @@ public final class Lease implements AutoCloseable {
     }
 
     /**
-     * Makes the lease last for {@code millis} minus the margin. The lease counts from the time at which the request or
-     * renewal was sent. Counting from that time is safe, because other processes start counting later, when they see
-     * the request or renewal.
+     * Makes the lease last for {@code millis} minus the margin, counted from when the request or renewal was sent. That
+     * is safe because other processes start counting later, when they see it in the log.
      */
     private void extend(long sentNanos, long millis) {
         leaseMillis = millis;
@@ -109,8 +111,9 @@ public final class Lease implements AutoCloseable {
     }
 
     /**
-     * Returns whether this process still has the lock that it was just granted. After a long wait, the process cannot
-     * tell when the grant was made. So if a renewal is due, this method renews the lease to get a known start time.
+     * Returns whether a newly acquired lock is still held. This process counts the lease from its request, because it
+     * cannot tell when the lock was granted. After a long wait for the lock, little or nothing of that lease is left.
+     * So this method first renews the lease if a renewal is due.
      */
     boolean confirm() {
         boolean isOld = System.nanoTime() - renewalNanos >= 0;
@@ -203,9 +206,9 @@ public final class Lease implements AutoCloseable {
     }
 
     /**
-     * Records the lease length that is about to be sent, and returns the value of {@link #term} for that renewal. Other
-     * processes may see the renewal even if this process never gets the answer. So if the renewal shortens the lease,
-     * this process applies the shorter lease before it sends the renewal.
+     * Records the length of a renewal that is about to be sent, and returns the renewal's {@link #term}. A renewal that
+     * shortens the lease takes effect here at once, because other processes may act on it even if this process never
+     * gets the answer.
      */
     private synchronized long beginTerm(long sentNanos, long millis) {
         if (millis == leaseMillis) {

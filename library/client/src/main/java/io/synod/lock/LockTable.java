@@ -23,9 +23,9 @@ interface LockTable {
     record Holder(long process, long number, long fence, long renewals, long leaseMillis) {}
 
     /**
-     * Grants a free lock and returns the fencing number, or returns 0 if the lock is held. If the lock is held and
-     * {@code waits} is true, the request waits in the lock's queue until the request gets the lock or {@link #leave}
-     * removes the request.
+     * Grants a free lock and returns the fencing number, or returns 0 if the lock is held. In that case, if
+     * {@code waits} is true, the request joins the lock's queue. It stays there until it is granted or {@link #leave}
+     * removes it.
      */
     @Command
     long acquire(String key, long process, long number, long leaseMillis, boolean waits);
@@ -46,9 +46,8 @@ interface LockTable {
     long leave(String key, long process, long number);
 
     /**
-     * Takes the lock from a holder whose lease has run out, and returns whether the holder lost the lock. If the holder
-     * has renewed the lock meanwhile, the count of renewals differs from {@code renewals}, and the holder keeps the
-     * lock.
+     * Takes the lock from a holder whose lease has run out, and returns whether it did. {@code renewals} is the count
+     * of renewals that the caller last saw. If the holder has renewed since then, it keeps the lock.
      */
     @Command
     boolean expire(String key, long fence, long renewals);

@@ -155,8 +155,8 @@ public final class Locks implements AutoCloseable {
     }
 
     /**
-     * Withdraws a request that may be in the log. Otherwise the request could get the lock, and other processes would
-     * have to wait for the lease to run out.
+     * Withdraws a request for which the caller no longer waits. If the request has reached the log, it could otherwise
+     * get the lock, and block other processes until its lease runs out.
      */
     private void withdraw(String key, long number) {
         try {
@@ -201,7 +201,8 @@ public final class Locks implements AutoCloseable {
                 return holder.fence();
             }
             if (!replicated.local().isWaiting(key, process, number)) {
-                // A copy that loads a snapshot can miss the grant. In that case leave() returns the fencing number.
+                // The request has left the queue, but no grant was reported. This copy may have skipped the grant by
+                // loading a snapshot. If so, leave() returns the fencing number.
                 return table().leave(key, process, number);
             }
         }

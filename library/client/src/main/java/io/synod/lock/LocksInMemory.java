@@ -47,7 +47,7 @@ final class LocksInMemory implements LockTable {
     /** A holder, and the {@link System#nanoTime} at which this process saw the holder's grant or last renewal. */
     private record Heard(Holder holder, long nanos) {}
 
-    /** The most by which the log's time may differ between two leaders of the cluster. */
+    /** A margin for intervals measured in the log's time, on which two leaders may disagree by this much. */
     private static final long TIME_ERROR_MILLIS = 1_000;
 
     private final transient Map<String, Heard> heard = new HashMap<>();
@@ -92,9 +92,8 @@ final class LocksInMemory implements LockTable {
     }
 
     /**
-     * Measures the time since the holder's grant or last renewal. If this copy saw that event happen, the measurement
-     * uses this process's own clock. If this copy knows the event only from a replay or a snapshot, the measurement
-     * uses the log's time.
+     * Measures the time since the holder's grant or last renewal. It uses this process's own clock if this copy saw the
+     * event happen, and the log's time if the event came from a replay or a snapshot.
      */
     @Override
     public long silentMillis(String key, long fence, long renewals) {

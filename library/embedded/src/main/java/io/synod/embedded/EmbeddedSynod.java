@@ -145,8 +145,8 @@ public final class EmbeddedSynod {
         }
 
         /**
-         * Starts the node. The call does not wait for other members. If other members are down, each later call on the
-         * returned {@code Synod} waits for them until that call's deadline. If the disk is too full to open the stores,
+         * Starts the node. The call does not wait for other members. Instead, calls on the returned {@code Synod} wait,
+         * up to their deadline, until enough members are running. If the disk is too full to open the stores,
          * {@code start} logs the problem, and waits until there is room or the thread is interrupted.
          *
          * @throws SynodException if the node cannot start. The message names the cause in one line, and nothing is left

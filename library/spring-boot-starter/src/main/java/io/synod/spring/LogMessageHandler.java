@@ -25,13 +25,12 @@ import org.springframework.util.MimeType;
  * the log. A message that has the header {@link #KEY} is safe to send again. Thread-safe.
  *
  * <p>A value gets streams and headers only if the application asks for them, through {@link #setStreams},
- * {@link #setHeaderPatterns} or the header {@link #STREAMS}. If the application uses none of these three, the adapter
- * also works with a cluster that does not support streams.
+ * {@link #setHeaderPatterns} or the header {@link #STREAMS}. Otherwise it is a plain value, so the adapter also works
+ * with a cluster that does not support streams.
  *
  * <p>If the application asks for streams or headers, the adapter also copies the tracing headers {@code traceparent}
- * and {@code tracestate} to the value. It does not copy them from a message that has an idempotency key. A repeat of
- * such a message usually belongs to another tracing span, so its tracing headers differ. If those headers were copied,
- * the log would treat the repeat as a different value.
+ * and {@code tracestate} to the value. Messages with an idempotency key are an exception. A retry usually has different
+ * tracing headers, and the log would refuse it as a different value under the same key.
  */
 public final class LogMessageHandler<T> extends AbstractMessageHandler {
 

@@ -39,9 +39,9 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     public static final String TIME = "synod_time";
 
     /**
-     * The header with the names of a value's streams. The header is absent if the value belongs to no stream. The
-     * header's name differs from {@link LogMessageHandler#STREAMS}, so that a flow does not append its results to the
-     * streams that it reads.
+     * The header with the names of a value's streams; absent if it has none. It is deliberately not
+     * {@link LogMessageHandler#STREAMS}, which would make an outbound adapter in the same flow append to the streams
+     * that the flow reads.
      */
     public static final String RECEIVED_STREAMS = "synod_receivedStreams";
 
@@ -215,7 +215,8 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
         }
 
         private LogReader<T> open() {
-            // Store the position first, so that a restart during a long failure does not repeat handled messages.
+            // After a failure, store the position before retrying. Otherwise a restart during a long failure would
+            // repeat messages that are already handled.
             store();
             if (next != null) {
                 return selected.follow(next);
@@ -270,8 +271,8 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
             try {
                 bookmark.move(stored, next);
             } catch (ConflictException e) {
-                // An operator or another reader has moved the consumer. Or this adapter moved it earlier, and never
-                // learned that the move succeeded. The position that the log stores is authoritative, so load it again.
+                // The consumer is not where this adapter expected, so load its position again. Either someone else has
+                // moved it, or an earlier move by this adapter succeeded without an answer.
                 next = null;
                 isStored = true;
                 throw e;

@@ -12,8 +12,8 @@ import org.springframework.boot.health.contributor.Health;
 
 /**
  * Reports the health of the connection to the cluster. The status is down if a channel adapter or a copy of a
- * replicated object has failed. If none has failed, the status is up provided that the cluster reports where the log
- * ends. That report needs a quorum of acceptors. Warnings about copies appear as details, and do not change the status.
+ * replicated object has failed. It is also down if no quorum of acceptors answers a request for the end of the log.
+ * Warnings about copies appear as details, and do not change the status.
  */
 final class SynodHealthIndicator extends AbstractHealthIndicator {
 

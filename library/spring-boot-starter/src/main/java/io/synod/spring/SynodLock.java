@@ -24,7 +24,7 @@ public final class SynodLock implements DistributedLock {
 
     private static final Duration WITHOUT_END = Duration.ofNanos(Long.MAX_VALUE);
 
-    /** A lease counts as ending soon during the last {@code 1 / SOON_PARTS} of its length. */
+    /** {@link #isStillHeld} may renew a lease early, during the last {@code 1 / SOON_PARTS} of its length. */
     private static final int SOON_PARTS = 10;
 
     private final Locks locks;
@@ -121,9 +121,8 @@ public final class SynodLock implements DistributedLock {
         try {
             Lease before = current;
             acquired = before != null && isStillHeld(before, wait, timeToLive);
-            // Even if a lease was not renewed in time, the log may still record it as the lock's holder. A new request
-            // would then wait behind this thread's own lease. So ask for the lock again only if the lease is known to
-            // be over.
+            // Replace an earlier lease only if it is known to be over. A lease that merely ran out here may still hold
+            // the lock in the log, and a new request would wait behind it.
             if (before == null || !acquired && before.isOver()) {
                 Duration left = wait.minusNanos(System.nanoTime() - begun);
                 Lease lease = locks.tryAcquire(key, left.isNegative() ? Duration.ZERO : left, timeToLive, renewed);
@@ -144,9 +143,8 @@ public final class SynodLock implements DistributedLock {
 
     /**
      * If the lease has run out, releases all of this thread's reentrant holds on the lock. Spring Integration's leader
-     * initiator locks again at each heartbeat, and does not call {@link #unlock} when that attempt fails. Without this
-     * method, the initiator's old holds would remain, and the initiator could never release the lock after its next
-     * election.
+     * initiator needs this: it locks again at each heartbeat, and does not unlock when that fails. The leftover holds
+     * would keep it from ever releasing the lock after its next election.
      */
     private void giveUpIfLost() {
         if (!here.isHeldByCurrentThread()) {
@@ -173,11 +171,12 @@ public final class SynodLock implements DistributedLock {
     }
 
     /**
-     * Returns whether this process still holds the lock. This method renews a lease that has run out. It also renews a
-     * lease that is about to end (see {@link #SOON_PARTS}), provided that the end is at most {@code wait} away. The
-     * argument {@code wait} also limits how long the method waits for the cluster's answer. Spring Integration's leader
-     * initiator locks again at each heartbeat, and so runs this check. A leader that is cut off therefore notices the
-     * loss of the lock before another process can get the lock.
+     * Returns whether this process still holds the lock, and first renews a lease that has run out or is about to. A
+     * lease is about to run out when the time left is within both {@code wait} and a tenth of its length. {@code wait}
+     * also limits the wait for the cluster's answer.
+     *
+     * <p>Spring Integration's leader initiator runs this check when it locks again at each heartbeat. So a leader that
+     * is cut off notices the loss of the lock before another process can get it.
      */
     private static boolean isStillHeld(Lease before, Duration wait, Duration timeToLive) throws InterruptedException {
         Duration soon = timeToLive.dividedBy(SOON_PARTS);

@@ -38,9 +38,9 @@ import org.jspecify.annotations.Nullable;
 public final class CopySimulation<T> {
 
     /**
-     * The first few runs are replayed later, to expose code that reads a clock. The replay begins at least this many
-     * milliseconds after the start of the simulation. That is just over a second, so even a clock that counts whole
-     * seconds has advanced.
+     * How long after the start of the simulation the first few runs are replayed, at the earliest. The replay exposes
+     * code that reads a clock. The delay is just over a second, so that even a clock that counts whole seconds has
+     * advanced.
      */
     private static final long LATER_MILLIS = 1_010;
     private static final int REPEATED_LATER = 3;
@@ -132,7 +132,7 @@ public final class CopySimulation<T> {
         }
         sleepUntil(begun + LATER_MILLIS * 1_000_000);
         for (int repeat = 0; repeat < REPEATS; repeat++) {
-            // Vary the pause. With equal pauses, every replay might begin in an even millisecond, for example.
+            // Vary the pause, so that code such as `millis % 2` does not get the same result in every replay.
             sleepUntil(System.nanoTime() + repeat * 1_000_000L);
             early.forEach(log -> log.replay(code));
         }

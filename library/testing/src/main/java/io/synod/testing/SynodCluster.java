@@ -68,7 +68,7 @@ public final class SynodCluster implements AutoCloseable {
     private static final Duration HTTP_MAX = Duration.ofSeconds(15);
     private static final long LOOK_NANOS = 50_000_000;
     private static final int TOKEN_BITS = 256;
-    /** The file mode that lets everyone read the token file. The container's user does not own the copied file. */
+    /** The mode of the token file. Everyone may read it, because the container's user is not its owner. */
     private static final int READABLE = 0444;
     private static final int OK = 200;
     private static final int CREATED = 201;
@@ -360,10 +360,7 @@ public final class SynodCluster implements AutoCloseable {
         container.start();
     }
 
-    /**
-     * Disconnects a node from the network. The node cannot reach other nodes, and neither the other nodes nor the test
-     * can reach the node.
-     */
+    /** Disconnects a node from the network, which cuts it off from the other nodes and from the test. */
     public void cut(String node) {
         docker().disconnectFromNetworkCmd().withNetworkId(network.getId())
                 .withContainerId(container(node).getContainerId()).exec();
