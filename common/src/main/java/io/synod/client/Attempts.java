@@ -26,9 +26,9 @@ final class Attempts {
     /** Sends a block, for the first time or again. */
     void send(Block block, long nowNanos, Effects effects) {
         if (block.sends > 0 && !block.waiting && proposers.isOnItsWay(block, nowNanos)) {
-            // The link to the proposer still carries the block, and would drop a second copy. That copy must not count
-            // as a send. The proposer would never see it and so never refuse it, and the client could then never be
-            // certain that the block was refused.
+            // Skip the resend: the block is still in the link to the proposer, and the link would drop a second copy. A
+            // block is certainly refused only if all of its sends were refused, so a send that the proposer will never
+            // see must not be counted.
             return;
         }
         if (block.sends > 0) {

@@ -33,7 +33,7 @@ final class Block {
     /** The id of the proposer that the block was last sent to. */
     int proposer;
 
-    /** Whether the last send was refused, so that the block waits to be sent again. */
+    /** Whether the block is waiting to be resent because its last send was refused. */
     boolean waiting;
 
     /**
@@ -76,7 +76,7 @@ final class Block {
         return firstNumber + count;
     }
 
-    /** Whether the block is certainly not in the log, and no past send can bring it there. */
+    /** Whether it is certain that the block is not in the log, and will not get there unless it is sent again. */
     boolean isCertainlyNotSubmitted() {
         return attemptsOpen == 0 && !buffered && delivered == 0;
     }

@@ -150,13 +150,13 @@ final class BlockSender {
     private int resendRefused(long nowNanos, Effects effects) {
         int onTheWay = 0;
         for (Block block : outstanding.blocks()) {
-            // Blocks that learners have buffered do not count against the window. A buffered block is decided and waits
-            // for the refused blocks, so it must not keep the refused blocks from being resent.
+            // Buffered blocks (decided out of order) do not count against the window. They cannot be delivered before
+            // the refused blocks, so counting them could keep the window full forever.
             onTheWay += block.waiting || block.buffered ? 0 : block.count - block.delivered;
         }
         refusedWait = false;
-        // Do not resend if the answer cannot arrive before the value's deadline. Such a resend would only turn the
-        // outcome "refused" into the outcome "unknown".
+        // Do not resend if the answer cannot arrive before the value's deadline. The resend would still be unanswered
+        // at the deadline, so the outcome would be "unknown" instead of "refused".
         boolean tooLate = isTooLate(nowNanos);
         for (Block block : outstanding.blocks()) {
             if (block.waiting && !block.isRejected()) {

@@ -80,9 +80,8 @@ public final class Client implements Role {
     private boolean away;
     private boolean follows;
     /**
-     * Whether lanes without a session should open a session. The flag is cleared when an idle client closes its
-     * sessions, and is set again by the next submitted value. A read does not set the flag, because reads need no
-     * session.
+     * Whether the lanes should open sessions. The flag is cleared when an idle client closes its sessions, and the next
+     * submitted value sets it again. A read does not set it, because reads need no session.
      */
     private boolean submits = true;
     private long usedNanos;
@@ -140,7 +139,7 @@ public final class Client implements Role {
         return RoleType.CLIENT;
     }
 
-    /** The log that values are delivered in; unknown until an acceptor has told the client's learner the log's id. */
+    /** The id of the cluster's log; unknown until the client's learner has received it from an acceptor. */
     public LogId logId() {
         return learner.logId();
     }
@@ -205,8 +204,8 @@ public final class Client implements Role {
     }
 
     /**
-     * Starts a read that must see everything delivered anywhere before now. Returns the number of the read. The client
-     * later outputs a {@link ReadPoint} with that number, unless the client's learner has to stop first.
+     * Starts a read, which must see every value that any learner has delivered so far. Returns a number that identifies
+     * the read. The client later outputs a {@link ReadPoint} with that number, unless its learner has to stop first.
      */
     public long askReadPoint(long nowNanos) {
         use(nowNanos);
@@ -332,7 +331,8 @@ public final class Client implements Role {
 
     private void restartLearner(long nowNanos) {
         learnerRestartNanos = Long.MAX_VALUE;
-        // The client has sent nothing while it had no learner. That time must not count as the proposer's silence.
+        // Start measuring the proposer's silence anew. The client sent nothing while it had no learner, so the proposer
+        // had nothing to answer.
         proposers.onAnswer(nowNanos);
         learner = newLearner();
         if (memberships != null) {
@@ -423,8 +423,8 @@ public final class Client implements Role {
             Lane lane = bySession.get(run.session());
             if (lane != null
                     && !lane.onDelivered(run, delivered.instance(), learner.logId(), nowNanos, effects)) {
-                // The log has values that a proposer claimed to have refused, so nothing about this session is certain
-                // any more.
+                // The log delivered values that the lane did not expect, such as values that a proposer had refused.
+                // The lane's record of this session can no longer be trusted.
                 abandon(lane, run.session(), effects);
             }
         }

@@ -4,10 +4,10 @@ import io.synod.protocol.SessionId;
 import io.synod.role.Output;
 
 /**
- * The outcomes of submitted values. An outcome covers a range of serials, which count the values of a lane from 1. Each
- * value gets exactly one of {@link Decided}, {@link Refused} and {@link Unknown}. Within a lane, outcomes come in the
- * order of the serials. The exception is a value with an idempotency key, whose outcome may come later than the
- * outcomes of later values.
+ * The outcomes of submitted values. Each value gets exactly one of {@link Decided}, {@link Refused} and
+ * {@link Unknown}. A lane numbers its values from 1, and one outcome covers a range of these serial numbers
+ * (<i>serials</i>). Within a lane, outcomes come in the order of the serials. Only the outcome of a value with an
+ * idempotency key may come out of order.
  */
 public sealed interface ClientOutput extends Output {
 
@@ -22,9 +22,9 @@ public sealed interface ClientOutput extends Output {
      * @param firstSerial the serial of the first value
      * @param count how many values, 1 or more
      * @param instance the instance that delivered them
-     * @param firstIndex the first value's index among the deliveries of that instance, from 0. The other values have
-     *     the following indexes. The index is below 0 if it is unknown. That happens when other clients' values come
-     *     first in the instance, and no learner reported how many such values there are
+     * @param firstIndex the index of the first value among all values that the instance delivered, from 0; the other
+     *     values follow it. Negative if unknown, which happens when other clients' values come first in the instance
+     *     and no learner reported how many there are
      * @param latencyNanos the time from the submit call to now, in nanoseconds
      */
     record Decided(int lane, long firstSerial, int count, long instance, int firstIndex, long latencyNanos)

@@ -3,8 +3,8 @@ package io.synod.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the decisions that a client's outcomes depend on. Each decision is a method of its own, so that a test can
- * override the method and break the rule on purpose.
+ * The rules that determine the outcomes of a client's values. Each rule is a separate method, so that a test can
+ * override it and break the rule on purpose.
  */
 class ClientRules {
 
@@ -20,8 +20,8 @@ class ClientRules {
     }
 
     /**
-     * Returns the instance to report for a value with an idempotency key. That is the instance in which a value was
-     * first delivered under the key, which may be much earlier than {@code turn} (rule S9).
+     * Returns the instance to report for a value with an idempotency key. A duplicate reports the instance of the
+     * original delivery, which may be much earlier than {@code turn} (rule S9).
      *
      * @param turn the instance in which the newly submitted value would be delivered if its key were new
      */

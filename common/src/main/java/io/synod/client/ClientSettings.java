@@ -20,8 +20,8 @@ import io.synod.role.SettingRange;
  * @param windowBytes how many bytes each lane may have in flight; one block may exceed this limit
  * @param queueValuesMax how many values may wait in each lane for room in the window
  * @param queueBytesMax how many bytes may wait in each lane for room; a single value may exceed this limit
- * @param blockBytesMax how many bytes a block of several values may have, so that its message fits into a datagram;
- *     links allow {@linkplain io.synod.role.Links#batchBytes larger blocks}
+ * @param blockBytesMax the size limit for a block of several values, chosen so that its message fits into one datagram.
+ *     A block that is sent over a link {@linkplain io.synod.role.Links#batchBytes may be larger}
  * @param valueBytesMax how many bytes a value may have
  * @param deadlineNanos how long a value waits for its outcome at most; {@link Long#MAX_VALUE} for no limit
  * @param idleNanos how long the client may be idle before it closes its sessions and deregisters from the acceptors;
@@ -51,7 +51,7 @@ public record ClientSettings(
         boolean locates,
         long leaderTimeoutNanos) {
 
-    /** The most bytes that a datagram needs in addition to a block: header, framing, checksum, and room to spare. */
+    /** The bytes to reserve in a datagram besides the block: header, framing, checksum, and a margin. */
     public static final int DATAGRAM_OVERHEAD_BYTES = 256;
 
     private static final long MILLIS = 1_000_000L;

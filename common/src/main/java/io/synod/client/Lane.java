@@ -129,7 +129,10 @@ final class Lane {
         return new Admission(null, outstanding.take(values, key, bytes, nowNanos));
     }
 
-    /** Starts to open a session by drawing its nonce. The next {@link #onRound} sends the entry that opens it. */
+    /**
+     * Begins to open a session. This method only picks the session's random nonce; the next {@link #onRound} sends the
+     * log entry that opens the session.
+     */
     void begin(long nowNanos) {
         requireState(State.IDLE, State.OPENING);
         state = State.OPENING;
@@ -180,9 +183,7 @@ final class Lane {
         sender.reset();
     }
 
-    /**
-     * Gives delivered values their outcomes. Returns false if the log and this lane no longer agree about the session.
-     */
+    /** Gives delivered values their outcomes. Returns false if they are not the values that the lane expected next. */
     boolean onDelivered(Run run, long instance, LogId logId, long nowNanos, Effects effects) {
         Locator.Question question = ask(run, instance, logId, nowNanos);
         OutstandingValues.Place place = new OutstandingValues.Place(session, instance, run.firstIndex(), question);
@@ -197,9 +198,9 @@ final class Lane {
     }
 
     /**
-     * Asks one of the cluster's learners about a run of delivered values, if the client's own learner cannot know the
-     * answer. If the run has an idempotency key, the lane asks which value was delivered under that key. Otherwise it
-     * asks for the index of the run's first value. Returns null if there is nothing to ask.
+     * Asks one of the cluster's learners for the information that is missing from the outcome of delivered values. For
+     * a value with an idempotency key, the lane asks which value was delivered under that key. For other values, it
+     * asks for the index of the run's first value, if that index is unknown. Returns null if nothing is missing.
      */
     private Locator.@Nullable Question ask(Run run, long instance, LogId logId, long nowNanos) {
         ValueKey key = outstanding.nextKey();
@@ -306,10 +307,9 @@ final class Lane {
     }
 
     /**
-     * Resends the blocks that should have been delivered by now. Most timeouts resend only the oldest block. If other
-     * blocks were lost too, the delivery of the oldest block reveals those losses. After a change of proposer, all
-     * blocks are resent, up to a limit in bytes. The same happens at the timeouts that {@link ResendTimer#isTimeForAll}
-     * selects.
+     * Resends the blocks that should have been delivered by now. Usually only the oldest block is resent, because its
+     * delivery reveals whether other blocks were lost too. All blocks are resent, up to a limit in bytes, if the
+     * proposer has changed or {@link ResendTimer#isTimeForAll} says so.
      */
     private void onTimeout(boolean timedOut, boolean moved, long nowNanos, Effects effects) {
         if (!timedOut) {

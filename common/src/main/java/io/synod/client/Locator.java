@@ -95,7 +95,7 @@ final class Locator {
         this.learners = learners;
     }
 
-    /** Asks for the index of a run among the deliveries of its instance. */
+    /** Asks for the index of a run's first value among all values that its instance delivered. */
     Question ask(LogId logId, long instance, SessionId session, long firstNumber, long nowNanos) {
         return ask(
                 new Key(instance, session, firstNumber),
@@ -104,8 +104,9 @@ final class Locator {
     }
 
     /**
-     * Asks which value was delivered under a key, and repeats the question until {@code giveUpNanos}. The lane calls
-     * this method when its own value with that key is decided and is next in the session's order.
+     * Asks which value was delivered under an idempotency key, and repeats the question until {@code giveUpNanos}. A
+     * lane asks this when one of its values with a key is ready for delivery, to find out whether the key was used
+     * before.
      */
     Question askKey(
             LogId logId, long instance, SessionId session, long number, Digest key, long nowNanos, long giveUpNanos) {
@@ -142,9 +143,7 @@ final class Locator {
         }
     }
 
-    /**
-     * Gives up every question that is not about the log {@code present}. No learner answers such questions any more.
-     */
+    /** Abandons the questions about any log other than {@code present}, because no learner will answer them. */
     void useLog(LogId present) {
         open.values().removeIf(question -> {
             question.answered |= !question.logId.equals(present);
@@ -168,7 +167,8 @@ final class Locator {
             }
             if (nowNanos >= question.nextNanos) {
                 if (question.nextNanos != question.askedNanos) {
-                    // The learner has not answered this question. Send all repeats of this round to the next learner.
+                    // The question went unanswered, so try the next learner. Advance by only one learner per round,
+                    // however many questions are repeated.
                     learner = (askedLast + 1) % learners.size();
                 }
                 send(question, nowNanos, effects);

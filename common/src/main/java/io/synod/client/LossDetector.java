@@ -14,14 +14,14 @@ final class LossDetector {
         this.resendTimeout = resendTimeout;
     }
 
-    /** Records that a block is decided, at the moment when the client first learns of the decision. */
+    /** Records that a block is decided. Call this as soon as the client learns of the decision. */
     void onDecided(Block block, long nowNanos) {
         long elapsedNanos = nowNanos - block.lastSentNanos;
         if (block.sends == 1) {
             resendTimeout.onSample(elapsedNanos);
         }
-        // The client cannot tell which of several sends was decided. If the last send is too recent to have made a
-        // round trip, an earlier send was decided.
+        // If the block was sent several times, the client cannot tell which copy was decided. Assume the last copy,
+        // unless it was sent too recently to have made a round trip.
         boolean wasLast = block.sends == 1 || elapsedNanos >= resendTimeout.srttNanos() / 2;
         newestDecided = Math.max(newestDecided, wasLast ? block.lastAttempt : block.firstAttempt);
     }

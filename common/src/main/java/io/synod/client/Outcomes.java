@@ -7,9 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Outputs and counts the outcomes of a lane's values, in the order in which the values were submitted. Sometimes the
- * client must ask a learner for a value's index in its instance. That value's outcome and all later outcomes then wait
- * for the answer. {@link Locator} bounds that wait. A value with an idempotency key may have been delivered elsewhere
- * in the log, so its outcome depends on a learner's answer too. But values without a key do not wait for that answer.
+ * client must ask a learner for a value's index in its instance. That value's outcome and all later outcomes are then
+ * <i>deferred</i> until the answer arrives or {@link Locator} gives up.
+ *
+ * <p>The outcome of a value with an idempotency key also needs a learner's answer, because the key may have been used
+ * before. These outcomes wait in a separate queue, so they do not hold up the values without a key.
  */
 final class Outcomes {
 
@@ -28,7 +30,9 @@ final class Outcomes {
         this.counters = counters;
     }
 
-    /** Outputs an outcome that needs no answer from a learner, or queues it behind the deferred outcomes. */
+    /**
+     * Outputs an outcome that needs no answer from a learner. If earlier outcomes are deferred, it waits behind them.
+     */
     void give(ClientOutput outcome, Effects effects) {
         if (deferred.isEmpty()) {
             output(outcome, effects);
@@ -40,7 +44,7 @@ final class Outcomes {
     /**
      * Outputs an outcome as soon as a learner has supplied the missing index, or the client has stopped asking.
      *
-     * @param offset the index of the outcome's first value, minus the index that the question asks for
+     * @param offset what to add to the index in the learner's answer to get the index of the outcome's first value
      */
     void giveLocated(ClientOutput.Decided outcome, Locator.Question question, int offset, Effects effects) {
         deferred.addLast(new Deferred(outcome, question, offset));
@@ -114,11 +118,13 @@ final class Outcomes {
     }
 
     /**
-     * Returns the outcome of a value that has a key. A learner's answer names the instance in which a value was
-     * delivered under that key. This method compares that instance with the submitted value's <i>turn</i>: the instance
-     * in which the value would be delivered if its key were new. A delivery at or before the turn determines the
-     * outcome. A delivery after the turn means that learners have since forgotten the key, and that the key was used
-     * again. The outcome is then unknown.
+     * Derives the outcome of a value with a key from a learner's answer, which says what was delivered under the key,
+     * and where. If the same value was delivered, the outcome is its position. If a different value was delivered, the
+     * submitted value is refused.
+     *
+     * <p>The answer may name an instance later than the submitted value's own. Then the learners have forgotten the key
+     * in the meantime, and it was used again. Such an answer says nothing about the submitted value, so the outcome is
+     * unknown.
      */
     private ClientOutput judged(Keyed keyed) {
         ClientOutput.Decided outcome = keyed.outcome;

@@ -10,10 +10,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of one lane that have no outcome yet. A value first waits, and is then <i>sealed</i>: it is encoded into a
- * block and gets its number in the session. Each value also has a <i>serial</i>, which is its position among all values
- * of the lane. Serials continue across the lane's sessions, while numbers begin at 1 in each session. Outcomes are
- * given in the order of the serials, so the values without an outcome always have the highest serials.
+ * The values of one lane that have no outcome yet. A value first waits in a queue. It is then <i>sealed</i>, which
+ * means that it is encoded into a block.
+ *
+ * <p>Values are counted in two ways. A value's <i>number</i> is assigned when it is sealed, and numbers restart at 1 in
+ * each session. Its <i>serial</i> is its position among all values of the lane, across sessions. Outcomes are given in
+ * the order of the serials, so the values here always have the highest serials.
  */
 final class OutstandingValues {
 
@@ -35,7 +37,7 @@ final class OutstandingValues {
     private final ClientCounters counters;
     private final LossDetector lossDetector;
     private final EntryWriter writer = new EntryWriter(BYTES_EXPECTED);
-    /** All submit calls with a value that has no outcome, oldest first. */
+    /** The submit calls that still lack the outcome of at least one value, oldest first. */
     private final ArrayDeque<Submission> submissions = new ArrayDeque<>();
     /** The submit calls with a value that is not in a block yet, oldest first. */
     private final ArrayDeque<Submission> waiting = new ArrayDeque<>();
@@ -232,8 +234,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Gives an outcome to the next delivered values, and returns how many values were handled. The outcome covers the
-     * values of only one submit call.
+     * Gives one outcome to as many of the next delivered values as belong to the same submit call, but to no more than
+     * {@code most}. Returns how many values were handled.
      */
     private int complete(Block block, int most, Place place, int offset, long nowNanos, Effects effects) {
         Submission submission = submissions.peekFirst();
@@ -292,8 +294,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Refuses all values that are in blocks, and reuses their numbers for the next values. The caller must be certain
-     * that no block has reached the log. Even the values whose deadline has not passed are refused.
+     * Refuses all values that are in blocks, even those whose deadline has not passed. The next values reuse their
+     * numbers, so the caller must be certain that no block has reached the log.
      */
     private void withdraw(SessionId session, Effects effects) {
         nextNumber = blocks.getFirst().firstNumber;
@@ -331,9 +333,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Gives an outcome to a block's values with serials below {@code endSerial}. Values that already have an outcome
-     * are skipped. The values are refused with the given {@code reason}. If {@code reason} is null, their outcome is
-     * unknown.
+     * Reports a block's values as refused for the given {@code reason}, or as unknown if {@code reason} is null. Only
+     * values that have a serial below {@code endSerial} and no outcome yet are reported.
      */
     private void settle(
             Block block, long endSerial, @Nullable RefusalReason reason, SessionId session, Effects effects) {
@@ -354,8 +355,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Refuses the waiting values, which are not in a block yet, if their serials are below {@code endSerial}. That
-     * limit must not fall inside the values of one submit call.
+     * Refuses the values that are not in a block yet and have serials below {@code endSerial}. The caller must pass an
+     * {@code endSerial} that does not split a submit call.
      */
     private void refuseWaiting(long endSerial, Effects effects) {
         Submission submission = waiting.peekFirst();

@@ -72,20 +72,20 @@ final class ProposerChoice {
     }
 
     /**
-     * Returns the earliest time at which to resend a block that was given to a link. The result is {@code nowNanos} or
-     * earlier if the block may be resent now, or if links are not used.
+     * Returns the earliest time at which to resend a block, allowing for the time that it spends in the link to the
+     * proposer. The result is {@code nowNanos} or earlier if the block may be resent now, or if links are not used.
      *
      * @param bytes how many of the lane's bytes are sent but not yet delivered
      */
     long heldUntilNanos(LinkWait wait, Block block, long answerNanos, long bytes, long nowNanos) {
-        // The bytes must travel from the leader to each acceptor, perhaps through a single network connection, and then
-        // from one acceptor to the client.
+        // Allow time for the rest of the path too. The leader sends one copy of the bytes to each acceptor, perhaps all
+        // through the same network connection, and one acceptor sends a copy to the client.
         long onward = bytes * (layout.acceptors() + 1);
         return links.areUsed() ? wait.dueNanos(links.to(node()), block.lastSentNanos, answerNanos, onward, nowNanos)
                 : nowNanos;
     }
 
-    /** Returns whether the link to the chosen proposer still carries the last send of a block. */
+    /** Returns whether the block was last sent to the chosen proposer, and may still be on its way there. */
     boolean isOnItsWay(Block block, long nowNanos) {
         return block.proposer == current && links.to(node()).carries(block.lastSentNanos, nowNanos);
     }
@@ -101,7 +101,7 @@ final class ProposerChoice {
         }
     }
 
-    /** Returns the id of the next proposer after the chosen proposer, wrapping around after the highest id. */
+    /** Returns the id of the proposer that follows the chosen one, wrapping around after the highest id. */
     private int next() {
         int id = current;
         do {
@@ -187,9 +187,9 @@ final class ProposerChoice {
         boolean first = leaderBallot.equals(Ballot.NONE);
         leaderBallot = ballot;
         leader = ballot.proposerId();
-        // Change to a newly elected leader even if that proposer was silent before. It did not lead during that
-        // silence. If the new leader is already the chosen proposer, call moveTo anyway to cause a resend. The leader
-        // has forgotten the values that it received before this ballot.
+        // Switch to a newly elected leader even if the client is avoiding it, because its silence dates from before it
+        // led. If the chosen proposer itself was elected, moveTo is still needed to trigger a resend: a leader forgets
+        // the values that it received before its new ballot.
         if (leader != current || !first) {
             moveTo(leader, nowNanos);
         }

@@ -32,10 +32,10 @@ final class ResendTimeout {
     }
 
     /**
-     * Returns how long to wait before a resend, after {@code timeouts} timeouts in a row. An overloaded proposer
-     * answers with a refusal, so silence more likely means a lost message. The waits therefore stay short for the first
-     * {@link #PROBES} timeouts. By then the silence has lasted for seconds, and each further wait doubles until it
-     * reaches the upper bound.
+     * Returns how long to wait before a resend, after {@code timeouts} timeouts in a row. The waits stay short for the
+     * first {@link #PROBES} timeouts, because silence suggests a lost message rather than overload: an overloaded
+     * proposer would send a refusal. After those timeouts the silence has lasted for seconds, and the client backs off
+     * exponentially up to the upper bound.
      */
     long nanosAfter(int timeouts) {
         // Wait longer while no round trip has been measured. The first send may be delayed by a cold start, by a

@@ -6,7 +6,10 @@ package io.synod.client;
  */
 final class ResendTimer {
 
-    /** The value of {@link #timeouts} while the timer is set for a first send, which is not a timeout. */
+    /**
+     * The value of {@link #timeouts} after {@link #sendFirst}. The timer then fires to trigger a first send, and that
+     * must not count as a timeout.
+     */
     private static final int NOTHING_SENT = -1;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -32,7 +35,7 @@ final class ResendTimer {
         dueNanos = NEVER;
     }
 
-    /** Makes the timer due at once, for a first send. */
+    /** Makes the timer due at once, to trigger the first send of an entry. */
     void sendFirst(long nowNanos) {
         timeouts = NOTHING_SENT;
         dueNanos = nowNanos;
@@ -65,14 +68,16 @@ final class ResendTimer {
     }
 
     /**
-     * Whether to resend all blocks, and not only the oldest block. The result is true before the first timeout. It is
-     * also true when the number of timeouts in a row is 2, 4, 8, or a higher power of two.
+     * Whether to resend all blocks instead of only the oldest. This is the case if the number of timeouts in a row is
+     * 0, or is 2, 4, 8, and so on.
      */
     boolean isTimeForAll() {
         return timeouts <= 0 || timeouts > 1 && Integer.bitCount(timeouts) == 1;
     }
 
-    /** Counts a timeout. Returns false if the timer was only set for a first send. */
+    /**
+     * Records that the timer fired. Returns true for a real timeout, and false if {@link #sendFirst} had set the timer.
+     */
     boolean timedOut() {
         timeouts++;
         return timeouts > 0;

@@ -194,8 +194,8 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
     /**
      * Returns how many learners must hold an instance before a nearly full acceptor trims it.
      *
-     * @param size the configured number of learners; null for the default. The default is {@code trim}, or 1 if
-     *     {@code trim} is null too
+     * @param size the configured number of learners. If it is null, the result is {@code trim}; if both are null, the
+     *     result is 1
      * @param trim the size of the trim quorum; null for a majority
      */
     public int trimMin(@Nullable Integer size, @Nullable Integer trim) {

@@ -85,9 +85,8 @@ public final class ClusterFile {
         this.addresses = ClusterAddresses.of(values);
         this.quorums = addresses.quorums(values.find(QUORUM_PHASE1), values.find(QUORUM_PHASE2));
         this.timing = ClusterTiming.of(values);
-        // Only services can fill in a ${...} placeholder. If paxos.cluster.continues has a placeholder, a client
-        // ignores the property. The client then finds out from the running cluster which former log the present log
-        // continues.
+        // Ignore paxos.cluster.continues if it has a ${...} placeholder, which only a service can fill in. The client
+        // then learns about the former logs from the running cluster.
         boolean filledIn = values.named(CONTINUES.name()).stream().anyMatch(Setting::hasPlaceholder);
         this.continuation = filledIn ? null : continuation(values);
         values.named(HTTP).forEach(setting -> http.put(PropertyNames.uniform(setting.name()), httpAddress(setting)));
@@ -260,8 +259,8 @@ public final class ClusterFile {
     }
 
     /**
-     * Returns the same cluster with other members. A member whose UDP address is unchanged keeps the addresses that
-     * this file gives it.
+     * Returns a copy of this file with the given members. A member whose UDP address is unchanged also keeps its HTTP
+     * address.
      */
     public ClusterFile withMembers(Membership members) {
         return members.number() <= 1 ? this : new ClusterFile(MemberSettings.replace(settings, this, members), folder);
@@ -287,8 +286,8 @@ public final class ClusterFile {
     }
 
     /**
-     * The former logs whose instances the cluster's present log took over in a recovery or a restore; null if there are
-     * none.
+     * The former logs that the present log continues; null if there are none. A recovery or a restore starts a new log,
+     * which takes over instances of the former log.
      */
     public @Nullable Continuation continuation() {
         return continuation;
@@ -322,9 +321,9 @@ public final class ClusterFile {
     }
 
     /**
-     * Returns the size of the largest value that a client sends, in bytes. The size is the file's limit, but at least
-     * the default limit. If the file's limit is a placeholder that only services can fill in, the size is the
-     * protocol's maximum. The client leaves it to the proposers to enforce any lower limit.
+     * Returns the size of the largest value that a client sends, in bytes. This is the larger of the file's limit and
+     * the default limit. If the file's limit cannot be read, for example because it is a placeholder, the protocol's
+     * maximum is used. A result that is too high is harmless, because the proposers enforce the real limit.
      */
     private int valueBytesMax() {
         try {
@@ -397,9 +396,9 @@ public final class ClusterFile {
     }
 
     /**
-     * Returns the object that calls the cluster's services over HTTP. The environment may name the token file and the
-     * certificate file ({@link ServiceCalls#TOKEN_FILE}, {@link ServiceCalls#CA_FILE}). Otherwise the cluster file
-     * names them.
+     * Returns the object that calls the cluster's services over HTTP. It uses the token file and the certificate file
+     * that the cluster file names, unless the environment variables {@link ServiceCalls#TOKEN_FILE} and
+     * {@link ServiceCalls#CA_FILE} override them.
      *
      * @param token a token file that overrides both the environment and the cluster file; null for none
      * @throws ConfigurationException if a file that is named cannot be used

@@ -44,10 +44,9 @@ public final class KeyFile {
     }
 
     /**
-     * Returns a fingerprint of each key, by which a client can check whether it has the cluster's keys. Clients hold
-     * client keys, which are derived from the nodes' cluster keys. A fingerprint is the first bytes of a hash of the
-     * client key. So a cluster key and its client key have the same fingerprint, and the fingerprint reveals neither
-     * key.
+     * Returns a fingerprint of each key, so that a client can check whether its keys match the cluster's. Nodes hold
+     * cluster keys, while clients hold client keys that are derived from them. To get the same fingerprint, both sides
+     * hash the client key and take the first bytes. The fingerprint reveals neither key.
      */
     public static List<String> fingerprints(KeyRing ring) {
         return ring.keys().stream()

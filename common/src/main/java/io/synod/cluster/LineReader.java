@@ -119,8 +119,8 @@ public final class LineReader {
     }
 
     /**
-     * Looks for a byte-order mark, which may arrive in several reads. Waiting for the rest of the mark is safe, because
-     * any valid text that begins with the first byte of a mark is at least as long as that mark.
+     * Looks for a byte-order mark. If the first byte could begin a mark, waits for enough bytes to tell. This never
+     * holds up valid text: even if the byte does not begin a mark, it begins a character of the same length.
      */
     private void skipMark() throws IOException {
         int first = limit == 0 ? 0 : buffer[0] & 0xFF;
@@ -192,7 +192,7 @@ public final class LineReader {
         int from = 0;
         int to = line.length;
         if (!raw) {
-            // Concatenated files have a byte-order mark at the start of each part.
+            // Skip a byte-order mark on any line, because concatenated files have one at the start of each part.
             from = Arrays.equals(line, 0, Math.min(to, MARK.length), MARK, 0, MARK.length) ? MARK.length : 0;
             to -= to > from && line[to - 1] == '\r' ? 1 : 0;
             requireText(line);

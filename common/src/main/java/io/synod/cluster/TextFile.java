@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads text files in the forms that editors save. A file may be in UTF-8 with or without a byte-order mark, or in
- * UTF-16 with a mark. Any kind of line end is accepted. Text in another encoding is refused with its line number, so
- * that it is not misread. Another encoding is tolerated only inside a comment.
+ * Reads text files in the encodings that editors commonly write: UTF-8 with or without a byte-order mark, and UTF-16
+ * with a mark. Any kind of line end is accepted. Text in another encoding is tolerated inside a comment. Anywhere else
+ * it could be misread, so it causes an error that gives the line number.
  */
 public final class TextFile {
 
@@ -64,7 +64,7 @@ public final class TextFile {
         String text = marked == null
                 ? decode(StandardCharsets.UTF_8, bytes, 0, remarks)
                 : decode(marked, bytes, String.valueOf(MARK).getBytes(marked).length, remarks);
-        // Concatenated files have a byte-order mark at the start of each part.
+        // Remove a byte-order mark on any line, because concatenated files have one at the start of each part.
         String lines = text.replace("\r\n", "\n").replace('\r', '\n').replace("\n" + MARK, "\n");
         int zero = lines.indexOf('\0');
         if (zero >= 0) {

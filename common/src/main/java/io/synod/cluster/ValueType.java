@@ -150,8 +150,8 @@ public sealed interface ValueType<T> {
     }
 
     /**
-     * A limit that is either a value of the type {@code limited} or the word {@code unlimited}. That word stands for a
-     * value that is never reached.
+     * A limit that can be switched off with the word "unlimited". That word is parsed as the value {@code unlimited},
+     * which is too large ever to be reached. Any other text is parsed by {@code limited}.
      */
     record Limit<T>(ValueType<T> limited, T unlimited) implements ValueType<T> {
         @Override
@@ -167,7 +167,7 @@ public sealed interface ValueType<T> {
     private static long whole(String name, String text) {
         String digits = text.replaceAll("\\s", "");
         try {
-            // Plain numbers avoid BigDecimal, because loading that class would take a twentieth of an embedded node's
+            // Parse plain numbers without BigDecimal, because loading that class would take 5% of an embedded node's
             // startup time.
             return digits.matches("[0-9]{1,18}") ? Long.parseLong(digits)
                     : digits.matches("-?(0[xX]|#).*") ? Long.decode(digits) : new BigDecimal(digits).longValueExact();

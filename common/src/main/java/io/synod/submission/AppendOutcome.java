@@ -8,9 +8,8 @@ import java.util.List;
 public sealed interface AppendOutcome {
 
     /**
-     * The append has an outcome that a single value could also have: it was decided, it was refused, or its outcome is
-     * unknown. A decided append begins at the position in {@code outcome}. A conflict is never reported as a refusal
-     * here, but as {@link Conflicting}.
+     * The append was decided, was refused, or has an unknown outcome, just like a single value. If it was decided,
+     * {@code outcome} gives the position at which it begins. A conflict is reported as {@link Conflicting} instead.
      */
     record Submitted(ValueOutcome outcome) implements AppendOutcome {}
 

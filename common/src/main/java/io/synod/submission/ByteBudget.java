@@ -39,8 +39,8 @@ public final class ByteBudget {
     }
 
     /**
-     * Waits until some of the budget is free, and then takes the bytes even if that exceeds the budget. So small
-     * requests cannot starve a large one.
+     * Waits until some of the budget is free, and then takes the bytes even if that exceeds the budget. If a large
+     * request had to wait until it fits, small requests could starve it.
      */
     public void take(long bytes) throws InterruptedException {
         if (taken.getAndAdd(bytes) < bytesMax || closed) {

@@ -9,11 +9,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups the calls of many threads into batches, called turns, that are sent one after the other. A call is a command
- * or a query. A turn carries either all waiting commands, or one <em>question</em>. The question is a single request to
- * the cluster, and its answer serves all waiting queries. Threads often call again as soon as they get their outcomes.
- * Their next commands then join the same turn, and share an instance of the log. Without turns, each command would be
- * sent by itself, and queries would always wait for the commands of other threads.
+ * Groups the commands and queries of many threads into batches, called <em>turns</em>, and sends one turn at a time. A
+ * turn serves either all waiting commands or all waiting queries. The queries share a single request to the cluster,
+ * called the <em>question</em>.
+ *
+ * <p>Threads often call again as soon as they get their outcomes. Their next commands then join the same turn, and
+ * share an instance of the log. Without turns, each command would be sent by itself, and queries would always wait for
+ * the commands of other threads.
  *
  * <p>A call that arrives during a turn waits for a later turn. So a query is always served by a question that was asked
  * after the query began. Thread-safe.
@@ -27,8 +29,8 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * The longest time for which one batch of calls (a turn) delays the next. Commands may be waiting for a leader.
-     * Queries need no leader, so they must not be held up by those commands.
+     * The longest time for which one turn may delay the next. Without this limit, commands that wait for a leader would
+     * hold up the queries behind them, which need no leader.
      */
     private static final long TURN_MILLIS_MAX = 10;
 
@@ -76,8 +78,8 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * Returns the answer to the shared question, which is asked in a turn that begins after this call. The returned
-     * future is completed on the thread that delivers the answer.
+     * Makes a query, and returns its answer. All waiting queries share one request to the cluster, which is sent after
+     * this call has begun. The future is completed on the thread that delivers the answer.
      */
     public CompletableFuture<V> ask() {
         CompletableFuture<V> own;
@@ -99,7 +101,10 @@ public final class CallBatcher<V> {
         begin(add(command));
     }
 
-    /** Submits a command from another thread, so that the calling thread's next calls can join the same turn. */
+    /**
+     * Like {@link #call}, but leaves the submitting to another thread, so that the caller can add more commands to the
+     * same turn.
+     */
     public void callSoon(Command command) {
         Turn gathering = add(command);
         if (gathering != null) {
@@ -113,10 +118,8 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * Returns the gathering turn, which is an empty batch that only lets calls accumulate. If no turn is in progress, a
-     * gathering turn is created. Returns null while a turn with calls is in progress. Each thread that gets the
-     * gathering turn yields the processor in {@link #begin}. The first of these threads to be scheduled again ends the
-     * gathering turn.
+     * Returns the gathering turn, an empty turn during which calls accumulate until {@link #begin} ends it. Starts such
+     * a turn if no turn is in progress. Returns null if a turn with calls is in progress.
      */
     private @Nullable Turn gather() {
         if (current == null) {
@@ -126,8 +129,9 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * Stops collecting calls and sends them. The outcomes of the previous batch (turn) have just woken other threads.
-     * This thread yields first, so that those threads can still add their next calls.
+     * Ends the gathering turn, if one is given, and sends the accumulated calls. The thread yields first, so that the
+     * callers who just got their outcomes can add their next calls. If several threads yield here, the first to resume
+     * ends the turn.
      */
     @SuppressWarnings("ThreadPriorityCheck") // the yield only affects how many calls share a turn
     private void begin(@Nullable Turn gathering) {
@@ -193,8 +197,8 @@ public final class CallBatcher<V> {
             return;
         }
         if (isAnyWaiting()) {
-            // The outcomes have just woken the callers. End the turn on a new thread. That thread is scheduled after
-            // the callers, so their next calls join the next turn.
+            // Give the callers who just got their outcomes time to join the next turn. To do so, end this turn on a new
+            // thread, which is scheduled after them.
             Thread.startVirtualThread(() -> turn.complete(null));
         } else {
             turn.complete(null);

@@ -28,22 +28,22 @@ import org.jspecify.annotations.Nullable;
 public final class ConditionalAppends {
 
     /**
-     * An append without an idempotency key gets a generated key, which begins with this byte. Idempotency keys are
-     * printable, so none of them begins with this byte.
+     * The first byte of the key that is generated for an append without an idempotency key. Users' keys are printable,
+     * so they cannot collide with a generated key.
      */
     private static final byte NO_KEY = 2;
 
     /**
-     * How long the client's log id is trusted after an append was decided. A restore from a backup gives the log a new
-     * id, but cannot finish in so short a time.
+     * How long after a decided append the client may assume that the log's id is unchanged. A restore from a backup
+     * changes the id, but takes longer than this.
      */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final int EXPLAINING_BYTES_MAX = 64 << 20;
 
     /**
-     * While a thread asks a learner why an append was refused, the append counts against a memory limit. The amount
-     * counted is the size of the append's values plus this many bytes.
+     * The memory overhead of a refused append while a thread asks a learner for the reason. It counts against
+     * {@link #EXPLAINING_BYTES_MAX}, together with the size of the append's values.
      */
     private static final int EXPLAINING_OVERHEAD_BYTES = 16 << 10;
 
@@ -60,8 +60,8 @@ public final class ConditionalAppends {
     private final AtomicLong numbers = new AtomicLong();
 
     /**
-     * The log that is known to support streams. The field is null until learners have confirmed the support. The field
-     * holds {@link LogId#UNKNOWN} if the submitter did not know its log's id at the time of that confirmation.
+     * The log for which learners have confirmed that it supports streams; null before the first confirmation. It is
+     * {@link LogId#UNKNOWN} if the confirmation came before the submitter knew its log's id.
      */
     private volatile @Nullable LogId supported;
 
@@ -121,10 +121,11 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Submits an append. The call may block until the submitter has room. The first call also waits for answers from
-     * learners. Later calls wait for a learner only if the log may have changed. If {@code log} is not
-     * {@link LogId#UNKNOWN}, a learner is asked to check it in two cases: it differs from the submitter's present log,
-     * or no append was decided in the last two seconds.
+     * Submits an append. The call may block until the submitter has room, and while it waits for learners.
+     *
+     * <p>The first call asks the learners whether they support streams, as does the first call after the log has
+     * changed. If the caller names a {@code log}, a learner is also asked whether that is still the cluster's log. This
+     * question is skipped if the submitter writes to that log and had an append decided in the last two seconds.
      *
      * @param key the idempotency key; null if and only if {@link AtomicAppend#hasKey} is false
      * @param log the log that the append's positions belong to; {@link LogId#UNKNOWN} stands for the present log
@@ -175,8 +176,8 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Starts a thread that finds out why an append was refused. A refused append no longer counts against the
-     * submitter's memory limit. So a separate limit bounds the memory of the appends that these threads hold.
+     * Starts a thread that finds out why an append was refused. The thread keeps the append in memory, where the
+     * submitter's limit no longer covers it, so these threads have a memory limit of their own.
      */
     private void explainSoon(AtomicAppend append, @Nullable Bytes key, LogId log, long endNanos,
             Consumer<AppendOutcome> outcome) {
@@ -206,9 +207,9 @@ public final class ConditionalAppends {
             } else if (key == null) {
                 outcome.accept(conflicting);
             } else {
-                // A duplicate of this append, with the same key, may have succeeded after this attempt was refused. The
-                // conflict that the learner found may then come from that duplicate. Submitting the append once more
-                // detects that case (rules T4, T7).
+                // The conflict may have been caused by a duplicate of this append (same key) that succeeded after this
+                // attempt was refused. To find out, submit the append once more: learners check the key before the
+                // conditions, and would recognize the duplicate (rules T4, T7).
                 submitter.submit(append.toBytes(), key, result -> outcome
                         .accept(isConflict(result) ? conflicting
                                 : new AppendOutcome.Submitted(result)));
@@ -241,8 +242,8 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Returns the append with newer positions in its conditions. A learner has found each stream unchanged up to some
-     * position, and the stream's condition now begins at that position.
+     * Returns a copy of the append with updated conditions. Each condition advances to the position up to which a
+     * learner found its stream unchanged.
      */
     private static AtomicAppend renewed(AtomicAppend append, AppendFindings findings, long endNanos)
             throws StreamCalls.ImpossibleException {

@@ -19,8 +19,8 @@ public final class ConsumerPace {
     private static final long FEW_INSTANCES = 64;
     /**
      * A lag of more than this many instances counts as large. An idle consumer with a large lag waits only for
-     * {@link #WAIT_NANOS_MIN} before it stores a new position. Other consumers cannot cause so many instances just by
-     * storing their positions.
+     * {@link #WAIT_NANOS_MIN} before it stores a new position. The threshold is high enough that idle consumers cannot
+     * push each other over it just by storing their positions.
      */
     private static final long MANY_INSTANCES = 2L * StreamLimits.CONSUMERS_MAX;
     private static final long QUIET_NANOS = TimeUnit.HOURS.toNanos(1);
@@ -30,7 +30,7 @@ public final class ConsumerPace {
     private long movedNanos;
     private long waitNanos = WAIT_NANOS_MIN;
 
-    /** @param nowNanos the time of a monotonic clock, as in all other calls */
+    /** @param nowNanos the current time; all calls on this object must use the same monotonic clock */
     public ConsumerPace(long nowNanos) {
         this.movedNanos = nowNanos;
     }

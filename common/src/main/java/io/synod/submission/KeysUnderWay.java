@@ -21,7 +21,10 @@ final class KeysUnderWay {
     private final Map<Long, Value> bySerial = new HashMap<>();
     private final Map<Digest, Value> byKey = new HashMap<>();
 
-    /** Attaches a request to the outstanding value that has the same key; returns false if there is no such value. */
+    /**
+     * Handles a request if an outstanding value has the same key, and otherwise returns false. The request shares that
+     * value's outcome if the two values are equal, and is refused if they differ.
+     */
     boolean join(ValueKey key, Consumer<ValueOutcome> outcome) {
         Value first = byKey.get(key.digest());
         if (first == null) {
@@ -35,14 +38,14 @@ final class KeysUnderWay {
         return true;
     }
 
-    /** Records a submitted value whose key no other outstanding value has. */
+    /** Starts to track a submitted value. No other outstanding value may have the same key. */
     void begin(long serial, ValueKey key, Consumer<ValueOutcome> outcome) {
         Value value = new Value(key, new ArrayList<>(List.of(outcome)));
         bySerial.put(serial, value);
         byKey.put(key.digest(), value);
     }
 
-    /** Gives the same outcome to all requests for all outstanding values. */
+    /** Completes every waiting request with the given outcome. */
     void completeAll(ValueOutcome outcome) {
         for (long serial : List.copyOf(bySerial.keySet())) {
             complete(serial, outcome);
@@ -50,8 +53,8 @@ final class KeysUnderWay {
     }
 
     /**
-     * Gives a value's outcome to all requests that wait for it. Returns false if {@code serial}, the client's serial
-     * number for the value, belongs to no outstanding value with a key.
+     * Gives an outcome to all requests that wait for the value with the given serial number. Returns false if that
+     * value is not tracked here.
      */
     boolean complete(long serial, ValueOutcome outcome) {
         Value value = bySerial.remove(serial);

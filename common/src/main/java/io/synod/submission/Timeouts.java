@@ -24,8 +24,8 @@ public final class Timeouts {
     }
 
     /**
-     * Returns the given future. Unless the future is completed in time, the JDK's timer thread fails it with a
-     * {@link TimeoutException}.
+     * Puts the time limit on a future, and returns the same future. If it does not complete in time, the JDK's timer
+     * thread fails it with a {@link TimeoutException}.
      */
     public synchronized <T> CompletableFuture<T> limit(CompletableFuture<T> future) {
         while (!oldestFirst.isEmpty() && oldestFirst.getFirst().future.isDone()) {

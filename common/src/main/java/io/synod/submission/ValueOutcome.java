@@ -36,8 +36,8 @@ public sealed interface ValueOutcome {
     record NodeFailed(String why) implements ValueOutcome {}
 
     /**
-     * Returns the outcome of a later value in a range of consecutive values. This object must be the outcome of the
-     * range's first value. The result is the same outcome, with its index or number raised by {@code values}.
+     * Returns the outcome of the value that comes {@code values} places after this outcome's value. Both values must
+     * belong to the same range of consecutive values, whose outcomes differ only in the index or number.
      */
     default ValueOutcome further(int values) {
         if (this instanceof Decided(LogId log, long instance, int index) && index >= 0) {

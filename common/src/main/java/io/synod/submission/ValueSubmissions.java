@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes values from any thread to the client, which runs on the event loop's thread and takes all waiting values at
  * once. The values of one thread stay in their order. If too many calls wait, or the client's queue is full, a value is
- * refused and its caller is told at once. A value is <em>outstanding</em> from the time when the client takes it until
- * it has an outcome. A new value is not submitted if it has the same idempotency key as an outstanding value. If the
- * two values are equal, the new value's caller gets the outstanding value's outcome. Otherwise the new value is
- * refused.
+ * refused and its caller is told at once.
+ *
+ * <p>A value is <em>outstanding</em> from the time the client takes it until it has an outcome. A second value with the
+ * same idempotency key is not submitted during that time. It shares the first value's outcome if the two are equal, and
+ * is refused if they differ.
  */
 public final class ValueSubmissions implements OutputSink {
 
@@ -49,7 +50,7 @@ public final class ValueSubmissions implements OutputSink {
          *
          * @param first the index of the first of these values in the submitted list, from 0
          * @param count the number of these values, 1 or more
-         * @param outcome the outcome of the first value; its index or number is one higher for each further value
+         * @param outcome the outcome of the first value; {@link ValueOutcome#further} gives the outcomes of the others
          */
         void accept(int first, int count, ValueOutcome outcome);
     }
@@ -88,8 +89,8 @@ public final class ValueSubmissions implements OutputSink {
     }
 
     /**
-     * The values of one call without keys, after the client has taken them. The caller has been given the outcomes of
-     * the first {@code told} values.
+     * A call without idempotency keys whose values the client has taken. {@code told} counts the values whose outcomes
+     * the caller has already received.
      */
     private static final class Pending {
         private final long serial;
@@ -223,8 +224,8 @@ public final class ValueSubmissions implements OutputSink {
                 taken++;
                 next.outcomes.accept(0, next.values.size(), why);
             }
-            // A submitting thread that finds other calls waiting does not wake the loop. So while the loop runs, this
-            // method repeats until no call waits. Otherwise that thread's call would never be answered.
+            // Repeat if more calls arrived meanwhile. They saw a count above 0 and did not wake the event loop, so
+            // nobody else would answer them. Once the event loop has ended, submit() refuses new calls itself.
         } while (waiting.addAndGet(-taken) > 0 && !hasEnded(target));
     }
 
@@ -245,12 +246,12 @@ public final class ValueSubmissions implements OutputSink {
                     }
                 }
                 take(unkeyed, nowNanos);
-                // A submitting thread that finds other calls waiting does not wake the loop. So this method repeats
-                // until no call waits. Otherwise that thread's call would never be taken.
+                // Repeat if more calls arrived meanwhile. They saw a count above 0 and did not wake the event loop, so
+                // nobody else would take them.
             } while (waiting.addAndGet(-taken) > 0);
         } catch (RuntimeException | Error e) {
-            // The exception ends the loop, and end() then answers the values that are queued or outstanding. Some
-            // values have left the queue but are not outstanding yet, and only this code can answer those values.
+            // The exception ends the event loop, and end() then gives an outcome to all queued and outstanding values.
+            // It would miss the values that have left the queue but are not outstanding yet, so fail them here.
             ValueOutcome failed = new ValueOutcome.NodeFailed(e.toString());
             unkeyed.forEach(arrival -> arrival.tellUnhandled(failed));
             if (next != null) {
@@ -261,8 +262,8 @@ public final class ValueSubmissions implements OutputSink {
     }
 
     /**
-     * Submits the values of several calls, and then empties the list. The values are submitted together if the client
-     * takes all of them, and otherwise call by call.
+     * Submits the values of several calls together, and then empties the list. If the client refuses the combined
+     * values, each call is tried separately.
      */
     private void take(List<Arrival> unkeyed, long nowNanos) {
         if (unkeyed.isEmpty()) {
