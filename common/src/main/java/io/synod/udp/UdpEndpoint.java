@@ -13,6 +13,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -288,6 +289,10 @@ public final class UdpEndpoint implements AutoCloseable {
             } catch (IOException e) {
                 counters.sendErrors.increment();
                 lastError = "send to " + batch.address(i) + ": " + e.getMessage();
+            } catch (UnsupportedAddressTypeException e) {
+                counters.sendErrors.increment();
+                lastError = "send to " + batch.address(i) + ": a socket that is bound to an IPv4 address cannot reach"
+                        + " an IPv6 address";
             }
             i += count;
         }

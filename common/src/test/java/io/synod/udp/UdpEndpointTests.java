@@ -102,6 +102,17 @@ class UdpEndpointTests {
     }
 
     @Test
+    void aDatagramForAnIpv6AddressIsAnErrorOfAnIpv4SocketAndOthersGoOut() throws IOException {
+        DatagramBatch batch = settings.newBatch();
+        batch.add(bytes("lost"), new InetSocketAddress("::1", b.localAddress().getPort()));
+        batch.add(bytes("after"), b.localAddress());
+        a.send(batch);
+        assertThat(a.counters().sendErrors()).isEqualTo(1);
+        assertThat(a.lastError()).contains("cannot reach an IPv6 address");
+        assertThat(receive(b, 1)).containsExactly("after");
+    }
+
+    @Test
     void whatTheSystemRefusesToSendIsCountedAndOthersGoOut() throws IOException {
         DatagramBatch batch = new DatagramBatch(4, 200_000);
         batch.add(ByteBuffer.allocate(65_508), b.localAddress());

@@ -12,9 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
- * Logs how many datagrams were rejected for each reason, how many the system dropped, and that a flood began, each at
- * most once a minute. It reads the counters on its own thread, so logging a flood costs the loop nothing and the log
- * one line a minute.
+ * Logs how many datagrams were rejected for each reason, how many the system dropped or refused to send, and that a
+ * flood began, each at most once a minute.
+ *
+ * <p>The counters are read on a thread of this class, so logging a flood costs the loop nothing.
  */
 final class DropLog implements AutoCloseable {
 
@@ -62,6 +63,8 @@ final class DropLog implements AutoCloseable {
                         + "own ({} times since the last such line): their datagrams"
                         + " may be lost in the flood ({})",
                 more, endpoint.lastError()));
+        tell("send", endpoint.counters().sendErrors(), nowNanos, more -> log.warn(
+                "{} datagrams could not be sent since the last such line ({})", more, endpoint.lastError()));
         tell("system", endpoint.kernelDrops().orElse(0), nowNanos, more -> log.warn(
                 "The system dropped {} datagrams since the last such line: its receive buffer was full", more));
     }

@@ -1,11 +1,15 @@
 package io.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import io.synod.protocol.NodeId;
+import io.synod.protocol.NodeType;
 import io.synod.runtime.Node;
 import io.synod.runtime.NodeCounters;
+import io.synod.udp.PeerAddress;
 import io.synod.udp.UdpCounters;
 import io.synod.udp.UdpEndpoint;
 import java.net.InetSocketAddress;
@@ -35,6 +39,20 @@ class DropLogTests {
             drops.look(DropLog.LINE_NANOS);
             assertThat(logged.text()).contains("WARN", "could not have sockets of their own (2 times",
                     "(Address already in use)");
+        }
+    }
+
+    @Test
+    void aPeerAtAnIpv6AddressIsWarnedOfAndDoesNotStopANodeWithAnIpv4Socket() {
+        try (ServerNode server = LoneNode.start("role=learner");
+                DropLog drops = new DropLog(server.core().node(), server.transport().endpoint())) {
+            NodeId peer = NodeId.of(NodeType.ACCEPTOR, 0);
+            int port = server.transport().endpoint().localAddress().getPort();
+            server.transport().peers().put(peer, new PeerAddress("::1", port));
+            await().until(() -> server.transport().endpoint().counters().sendErrors() > 0);
+            drops.look(System.nanoTime());
+            assertThat(logged.text()).contains("could not be sent", "cannot reach an IPv6 address");
+            assertThat(server.loop().failure()).isNull();
         }
     }
 
