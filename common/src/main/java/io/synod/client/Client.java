@@ -86,6 +86,9 @@ public final class Client implements Role {
     private boolean submits = true;
     private long usedNanos;
 
+    /** The number of the newest read while that read has no answer, otherwise 0. */
+    private long openRead;
+
     /**
      * Creates a client, without starting it.
      *
@@ -212,7 +215,8 @@ public final class Client implements Role {
         if (nowNanos >= learnerRestartNanos) {
             restartLearner(nowNanos);
         }
-        return learner.askReadPoint();
+        openRead = learner.askReadPoint();
+        return openRead;
     }
 
     @Override
@@ -308,8 +312,9 @@ public final class Client implements Role {
             return false;
         }
         for (int i = 0; i < lanes.size(); i++) {
-            if (!lanes.get(i).isIdle()) {
-                // The client must not leave while a value has no outcome, or while a session is being opened or closed.
+            // A client that returned only for a read has opened no session.
+            if (openRead != 0 || submits && !lanes.get(i).isIdle()) {
+                // The client must stay while a read or a value has no outcome, or a session is being opened or closed.
                 usedNanos = nowNanos;
                 return false;
             }
@@ -318,13 +323,16 @@ public final class Client implements Role {
     }
 
     private void leave(long nowNanos, Effects effects) {
-        for (Lane lane : lanes) {
-            lane.leave(effects);
+        if (submits) {
+            for (Lane lane : lanes) {
+                lane.leave(effects);
+            }
         }
         bySession.clear();
         learner.onStop(nowNanos, learnerEffects);
         takeFromLearner(nowNanos, effects);
         learnerStarted = false;
+        learnerRestartNanos = Long.MAX_VALUE;
         submits = false;
         away = true;
     }
@@ -334,6 +342,7 @@ public final class Client implements Role {
         // Start measuring the proposer's silence anew. The client sent nothing while it had no learner, so the proposer
         // had nothing to answer.
         proposers.onAnswer(nowNanos);
+        openRead = 0;
         learner = newLearner();
         if (memberships != null) {
             learner.onMemberships(memberships, nowNanos, learnerEffects);
@@ -408,7 +417,12 @@ public final class Client implements Role {
                 effects.output(stopped);
             }
             case LearnerNotice notice -> effects.output(notice);
-            case ReadPoint point -> effects.output(point);
+            case ReadPoint point -> {
+                if (point.question() >= openRead) {
+                    openRead = 0;
+                }
+                effects.output(point);
+            }
             // A client's learner stores nothing, copies nothing from other learners, and is never asked to trim.
             case LearnerSnapshot unused -> {}
             case LearnerRestored unused -> {}

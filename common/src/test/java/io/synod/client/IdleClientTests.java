@@ -8,6 +8,7 @@ import io.synod.client.ScriptedCluster.Sent;
 import io.synod.learner.ReadPoint;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.role.Effects;
 import org.junit.jupiter.api.Test;
 
 /** One test a claim of {@code docs/protocol.md}, "Clients", about a client that has nothing to do. */
@@ -93,6 +94,28 @@ class IdleClientTests {
         cluster.submit("late");
         cluster.round();
         assertThat(cluster.takeOne().entries()).singleElement().isInstanceOf(LogEntry.OpenSession.class);
+    }
+
+    @Test
+    void afterAReadItLeavesAgain() {
+        cluster.pass(IDLE_MILLIS);
+        cluster.decideAll();
+        cluster.client.askReadPoint(cluster.nowNanos());
+        cluster.pass(IDLE_MILLIS / 2);
+        assertThat(cluster.isAway()).isFalse();
+        cluster.pass(IDLE_MILLIS);
+        assertThat(cluster.isAway()).isTrue();
+        assertThat(cluster.takeSent()).isEmpty();
+    }
+
+    @Test
+    void aReadWithoutAnAnswerKeepsIt() {
+        cluster.pass(IDLE_MILLIS);
+        cluster.decideAll();
+        cluster.client.askReadPoint(cluster.nowNanos());
+        long muchLaterNanos = cluster.nowNanos() + 4 * IDLE_MILLIS * 1_000_000L;
+        cluster.client.onRound(muchLaterNanos, new Effects());
+        assertThat(cluster.client.view(muchLaterNanos).away()).isFalse();
     }
 
     @Test
