@@ -284,9 +284,10 @@ public final class PaxosProperties {
                     + " full.");
     public static final Property<Duration> BATCH_INTERVAL_PER_CLIENT = declare(
             "paxos.proposer.batch-interval-per-client", ADVANCED, new Time(true), "200us",
-            "If more than 16 clients submit within 200 ms, each further client adds this much to the time between two"
+            "If more than 16 clients are busy, each further busy client adds this much to the time between two"
                     + " batches that are not full. That time is at most 20 ms. With 0, a batch never waits for the"
-                    + " values of other clients.");
+                    + " values of other clients. Each value makes its client count as busy for another 100 ms, up to"
+                    + " a second.");
     public static final Property<Integer> QUEUED_ENTRIES_MAX = declare(
             "paxos.proposer.queued-entries-max", ADVANCED, new Whole(1, 1 << 24), "65536",
             "How many entries may wait to be proposed. The proposer refuses further entries.");

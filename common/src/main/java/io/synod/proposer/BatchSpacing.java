@@ -1,60 +1,63 @@
 package io.synod.proposer;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
- * Enforces a minimum interval between a leader's batches while many clients are submitting values. For each instance,
- * every acceptor sends a vote to every client. If each client's values got an instance of their own, the number of
- * votes would grow with the square of the number of clients. So the interval grows with the number of clients, and each
- * batch collects the values of more clients.
+ * Sets the least time between a leader's batches while many clients are busy. For each instance, every acceptor sends a
+ * vote to every client. If each client's values got an instance of their own, the number of votes would grow with the
+ * square of the number of clients. So the time between two batches grows with the number of busy clients.
  */
 final class BatchSpacing {
 
-    /** With up to this many clients, votes are so few that no batch waits. */
+    /** With up to this many busy clients, votes are so few that no batch waits. */
     static final int CLIENTS_FREE = 16;
-    /**
-     * The upper limit of the interval between two batches. The limit is well below 50 ms, which is the shortest time
-     * after which a client resends its values over a link.
-     */
+
+    /** The longest time between two batches. It stays below the 50 ms after which a client repeats its values. */
     static final long INTERVAL_NANOS_MAX = 20_000_000;
+
     /**
-     * The clients that submit are counted in periods of this length. The period is short, so a client that seldom
-     * submits soon drops out of the count, and does not lengthen the interval for a busy client.
+     * Each value makes its client count as busy for this much longer. Values are counted instead of messages, because
+     * an overloaded client sends its values in rare bursts. If such clients counted as idle between bursts, the leader
+     * would propose more batches, and the additional votes would overload the clients further.
      */
-    static final long PERIOD_NANOS = 200_000_000;
+    static final long BUSY_NANOS_PER_VALUE = 100_000_000;
+
+    /** A client counts as busy for at most this long after its last value. */
+    static final long BUSY_NANOS_MAX = 1_000_000_000;
+
+    /** How often the clients that are no longer busy are removed. */
+    private static final long SWEEP_NANOS = 50_000_000;
     private static final int CLIENTS_MAX = 4_096;
 
     private final long nanosPerClient;
-    private final Set<Long> clients = new LinkedHashSet<>();
-    private int clientsBefore;
-    private long period;
+    private final Map<Long, Long> busyUntilNanos = new LinkedHashMap<>();
+    private long nextSweepNanos = Long.MIN_VALUE;
 
     /** @param nanosPerClient how much each client beyond {@link #CLIENTS_FREE} adds to the time between two batches */
     BatchSpacing(long nanosPerClient) {
         this.nanosPerClient = Math.min(nanosPerClient, INTERVAL_NANOS_MAX);
     }
 
-    /** Records that a client has submitted. The client is identified by its incarnation. */
-    void onSubmit(long client, long nowNanos) {
-        long present = Math.floorDiv(nowNanos, PERIOD_NANOS);
-        if (present != period) {
-            clientsBefore = present == period + 1 ? clients.size() : 0;
-            clients.clear();
-            period = present;
+    /** Records that a client has submitted new values. The client is identified by its incarnation. */
+    void onSubmit(long client, long values, long nowNanos) {
+        if (nowNanos >= nextSweepNanos) {
+            nextSweepNanos = nowNanos + SWEEP_NANOS;
+            busyUntilNanos.values().removeIf(untilNanos -> untilNanos <= nowNanos);
         }
-        if (clients.size() < CLIENTS_MAX) {
-            clients.add(client);
+        Long untilNanos = busyUntilNanos.get(client);
+        if (values > 0 && (untilNanos != null || busyUntilNanos.size() < CLIENTS_MAX)) {
+            long leftNanos = untilNanos == null ? 0 : Math.max(0, untilNanos - nowNanos);
+            busyUntilNanos.put(client, nowNanos + Math.min(leftNanos + values * BUSY_NANOS_PER_VALUE, BUSY_NANOS_MAX));
         }
     }
 
     /**
-     * Returns the minimum interval between the previous batch and a batch that is not full. The interval is 0 once
-     * there are at least as many waiting entries as clients. Each acceptor sends one vote per client for the batch,
-     * which is then at most one vote per entry.
+     * Returns how long after the previous batch the leader may propose a batch that is not full. A batch need not wait
+     * once it has as many entries as there are busy clients. Each acceptor then sends only one vote for each entry.
      */
     long intervalNanos(int entriesWaiting) {
-        int count = Math.max(clientsBefore, clients.size());
+        int count = busyUntilNanos.size();
         return entriesWaiting >= count ? 0 : Math.clamp((count - CLIENTS_FREE) * nanosPerClient, 0, INTERVAL_NANOS_MAX);
     }
 }

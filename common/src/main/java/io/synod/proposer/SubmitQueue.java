@@ -114,11 +114,12 @@ final class SubmitQueue {
     Reason offer(long client, Bytes entries, boolean open, long nowNanos) {
         judged.clear();
         taken.advance(nowNanos);
-        spacing.onSubmit(client, nowNanos);
+        long valuesBefore = values;
         Reason refusal = judge(client, entries);
         if (refusal == null && !judged.isEmpty()) {
             refusal = open ? admit() : Reason.OVERLOADED;
         }
+        spacing.onSubmit(client, values - valuesBefore, nowNanos);
         judged.clear();
         return refusal;
     }

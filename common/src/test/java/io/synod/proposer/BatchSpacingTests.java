@@ -2,6 +2,7 @@ package io.synod.proposer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.protocol.Bytes;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.message.Submit;
@@ -54,26 +55,37 @@ class BatchSpacingTests {
     }
 
     @Test
-    void aHundredClientsThatSubmitOnceASecondHardlyDelayABusyClient() {
+    void aHundredClientsThatSubmitOnceASecondDoNotDelayABusyClient() {
         BatchSpacing spacing = new BatchSpacing(NANOS_PER_CLIENT);
         for (int tick = 0; tick < 300; tick++) {
-            spacing.onSubmit(tick % 100, tick * 10_000_000L);
-            spacing.onSubmit(-1, tick * 10_000_000L);
+            spacing.onSubmit(tick % 100, 1, tick * 10_000_000L);
+            spacing.onSubmit(-1, 1, tick * 10_000_000L);
 
-            assertThat(spacing.intervalNanos(1)).isLessThanOrEqualTo(1_000_000);
+            assertThat(spacing.intervalNanos(1)).isZero();
         }
+    }
+
+    @Test
+    void clientsThatSendTheirValuesInRareBurstsCountAsBusyBetweenTheBursts() {
+        SubmitQueue queue = new SubmitQueue(ProposerSettings.Batching.DEFAULT, ProposerSettings.Queue.DEFAULT);
+        for (int client = 1; client <= 100; client++) {
+            Bytes burst = ProposerRig.block(new SessionId(client, 0), 1, 80, 8);
+            assertThat(queue.offer(client, burst, true, client * 8_000_000L)).isNull();
+            queue.drain(0, (_, _) -> {});
+        }
+        assertThat(queue.intervalNanos()).isEqualTo((100 - BatchSpacing.CLIENTS_FREE) * NANOS_PER_CLIENT);
     }
 
     @Test
     void theIntervalIsBoundedAndEndsWhenTheClientsHaveGone() {
         BatchSpacing spacing = new BatchSpacing(Long.MAX_VALUE);
         for (int client = 1; client <= 10_000; client++) {
-            spacing.onSubmit(client, 0);
+            spacing.onSubmit(client, 1_000, 0);
         }
 
-        spacing.onSubmit(1, BatchSpacing.PERIOD_NANOS);
+        spacing.onSubmit(1, 1, BatchSpacing.BUSY_NANOS_MAX / 2);
         assertThat(spacing.intervalNanos(1)).isEqualTo(BatchSpacing.INTERVAL_NANOS_MAX);
-        spacing.onSubmit(1, 2 * BatchSpacing.PERIOD_NANOS);
+        spacing.onSubmit(1, 1, BatchSpacing.BUSY_NANOS_MAX);
         assertThat(spacing.intervalNanos(1)).isZero();
     }
 }
