@@ -30,6 +30,12 @@ final class LinkSender {
     private static final int DOUBLINGS_MAX = 10;
 
     /**
+     * The shortest time for which the timer of loss detection is set. Without this limit, a path that reorders datagrams
+     * would wake the node once for each overtaken fragment.
+     */
+    private static final long LOSS_TIMER_NANOS_MIN = 500_000;
+
+    /**
      * After this long without progress, all queued messages are dropped. The roles know which messages are still
      * needed, and send those messages again.
      */
@@ -219,7 +225,7 @@ final class LinkSender {
         for (Sent first = first(flight); first != null && arrivedSending - first.sending > 0; first = first(flight)) {
             long lossNanos = first.sentNanos + roundTrip.recentNanos() * 9 / 8;
             if (nowNanos < lossNanos) {
-                return lossNanos;
+                return Math.max(lossNanos, nowNanos + LOSS_TIMER_NANOS_MIN);
             }
             land(flight.removeFirst());
             lost.add(first);
