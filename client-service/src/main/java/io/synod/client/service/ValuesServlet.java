@@ -11,6 +11,7 @@ import io.synod.submission.AppendOutcome;
 import io.synod.submission.ByteBudget;
 import io.synod.submission.ConditionalAppends;
 import io.synod.submission.StreamCalls;
+import io.synod.submission.Timeouts;
 import io.synod.submission.ValueOutcome;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
@@ -61,6 +62,7 @@ final class ValuesServlet extends HttpServlet {
     private final int valueBytesMax;
     private final transient ByteBudget budget;
     private final Duration wait;
+    private final transient Timeouts timeouts;
     private final transient ProblemJson problems;
 
     /**
@@ -84,6 +86,7 @@ final class ValuesServlet extends HttpServlet {
         this.valueBytesMax = valueBytesMax;
         this.budget = budget;
         this.wait = wait;
+        this.timeouts = new Timeouts(wait.toNanos());
         this.problems = new ProblemJson(mapper);
     }
 
@@ -184,7 +187,15 @@ final class ValuesServlet extends HttpServlet {
         if (!labels.isEmpty()) {
             appends.requireStreams();
         }
-        return outcome(submissions.apply(labeled, key).get(wait.toMillis(), TimeUnit.MILLISECONDS));
+        try {
+            // A timed wait would wake the JDK's timer thread twice for each request.
+            return outcome(timeouts.limit(submissions.apply(labeled, key)).get());
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof TimeoutException late) {
+                throw late;
+            }
+            throw e;
+        }
     }
 
     /** Reads the query itself, because the container would take the body of a form for more parameters. */
