@@ -31,6 +31,9 @@ final class ConnectionsBenchmark extends ClusterBenchmark {
     private static final List<Integer> CONNECTIONS = List.of(1, 10, 100);
     private static final long TICK_NANOS = 10_000_000;
     private static final int TICKS_A_SECOND = 100;
+    private static final int WARMUP_CONNECTIONS = 20;
+    /** The warm-up lasts as long as this many measured loads. */
+    private static final int WARMUP_LOADS = 8;
 
     @Option(names = "--value-bytes", paramLabel = "N", split = ",", defaultValue = "64,1024",
             description = "The lengths of values. Default: ${DEFAULT-VALUE}.")
@@ -50,12 +53,14 @@ final class ConnectionsBenchmark extends ClusterBenchmark {
     protected void run(Testbed testbed) throws IOException, InterruptedException {
         BenchCluster cluster = up(testbed);
         cluster.warm(Point.BUSY, Span.seconds(seconds).times(2));
+        // The clients' code must be compiled beforehand. Among a hundred busy threads, the compiler would get no time.
+        bytesPerValue(cluster, WARMUP_CONNECTIONS, new byte[lengths.getFirst()], WARMUP_LOADS * seconds);
         System.out.println(
                 "| bytes | connections | an acceptor's bytes for a value | to one connection |\n|---|---|---|---|");
         for (int length : lengths) {
             double ofOne = 0;
             for (int connections : CONNECTIONS) {
-                double bytes = bytesPerValue(cluster, connections, new byte[length]);
+                double bytes = bytesPerValue(cluster, connections, new byte[length], seconds);
                 ofOne = connections == 1 ? bytes : ofOne;
                 System.out.printf(Locale.ROOT, "| %d | %d | %,.0f | %.2f |%n", length, connections, bytes,
                         bytes / ofOne);
@@ -63,7 +68,7 @@ final class ConnectionsBenchmark extends ClusterBenchmark {
         }
     }
 
-    private double bytesPerValue(BenchCluster cluster, int connections, byte[] value)
+    private static double bytesPerValue(BenchCluster cluster, int connections, byte[] value, int loadSeconds)
             throws IOException, InterruptedException {
         List<Synod> clients = new ArrayList<>();
         try {
@@ -74,7 +79,7 @@ final class ConnectionsBenchmark extends ClusterBenchmark {
                 logs.getLast().append(value).join();
             }
             double before = meanAcceptorBytes(cluster);
-            int values = load(logs, value);
+            int values = load(logs, value, loadSeconds);
             return (meanAcceptorBytes(cluster) - before) / values;
         } finally {
             clients.forEach(Synod::close);
@@ -82,10 +87,10 @@ final class ConnectionsBenchmark extends ClusterBenchmark {
     }
 
     /** Appends a hundred values every 10 ms, through the logs in turn; returns how many, once all are delivered. */
-    private int load(List<Log<byte[]>> logs, byte[] value) throws InterruptedException {
+    private static int load(List<Log<byte[]>> logs, byte[] value, int loadSeconds) throws InterruptedException {
         List<CompletableFuture<?>> outcomes = new ArrayList<>();
         long startNanos = System.nanoTime();
-        for (int tick = 0; tick < seconds * TICKS_A_SECOND; tick++) {
+        for (int tick = 0; tick < loadSeconds * TICKS_A_SECOND; tick++) {
             TimeUnit.NANOSECONDS.sleep(startNanos + tick * TICK_NANOS - System.nanoTime());
             for (int i = 0; i < CONNECTIONS.getLast(); i++) {
                 outcomes.add(logs.get(i % logs.size()).append(value));

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code tools/benchmarks/run profile}. */
@@ -38,10 +39,16 @@ final class ProfileBenchmark extends ClusterBenchmark {
     /** With these options a JVM names its compiled code for perf when it ends, in {@code /tmp/perf-PID.map}. */
     private static final String[] NAMING = {"-XX:+UnlockDiagnosticVMOptions", "-XX:+DumpPerfMapAtExit"};
     private static final Span FIRST_SECONDS = Span.seconds(2);
+    private static final List<Point> USUAL_POINTS =
+            List.of(Point.of(1), Point.of(10), Point.of(100), Point.BUSY, new Point(100, 1_024));
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "memory|durable",
             description = "The storage. Default: ${DEFAULT-VALUE}.")
     private Storage storage = Storage.DURABLE;
+
+    @Option(names = "--points", paramLabel = "OUTSTANDINGxBYTES", split = ",",
+            description = "Samples only these loads. Default: five loads, the first seconds, and POST.")
+    private List<Point> points = List.of();
 
     @Mixin
     private Timing timing = Timing.seconds(10, 3);
@@ -91,12 +98,14 @@ final class ProfileBenchmark extends ClusterBenchmark {
 
     private void sampleLoads(Testbed testbed, BenchCluster cluster) throws IOException, InterruptedException {
         BenchCluster naming = cluster.with("SYNOD_CLI_JAVA_OPTS", withNaming("SYNOD_CLI_JAVA_OPTS"));
-        sample(testbed, "first seconds, 100x64", FIRST_SECONDS, whole -> naming.startBench(Point.of(100), whole));
-        cluster.warm(Point.of(10), timing.warmup().times(3));
-        for (Point point : List.of(Point.of(1), Point.of(10), Point.of(100), Point.BUSY, new Point(100, 1_024))) {
+        if (points.isEmpty()) {
+            sample(testbed, "first seconds, 100x64", FIRST_SECONDS, whole -> naming.startBench(Point.of(100), whole));
+        }
+        cluster.warm(points.isEmpty() ? Point.of(10) : points.getFirst(), timing.warmup().times(3));
+        for (Point point : points.isEmpty() ? USUAL_POINTS : points) {
             sample(testbed, point.toString(), timing.warmup(), whole -> naming.startBench(point, whole));
         }
-        if (storage == Storage.DURABLE) {
+        if (storage == Storage.DURABLE && points.isEmpty()) {
             String post = PostTarget.class.getName();
             String service = cluster.http("client-0");
             testbed.load(Jvm.LIKE_A_SERVICE, post, Point.of(100),
