@@ -74,7 +74,7 @@ public record AcceptorSettings(
         SettingRange.requireBetween("cachedBytesMax", cachedBytesMax, 0, Long.MAX_VALUE / 2);
     }
 
-    /** Returns the membership that these settings describe, at a protocol level. */
+    /** Returns the membership that these settings describe, with the given protocol level. */
     Membership configured(int level) {
         return Membership.configured(level, layout, quorums, trimQuorum);
     }

@@ -1,8 +1,8 @@
 package io.synod.client;
 
 /**
- * The resend timer of a lane. Its duration follows the measured round trip, and grows with the number of timeouts in a
- * row.
+ * The resend timer of a lane. {@link ResendTimeout} computes its duration from the measured round trip and the number
+ * of timeouts in a row.
  */
 final class ResendTimer {
 

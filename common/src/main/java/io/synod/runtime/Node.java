@@ -76,8 +76,8 @@ public final class Node {
      * Creates a node that is not started.
      *
      * @param roles the roles that the node hosts, at most one of each type
-     * @param random draws the secret for the tokens of challenges; it must be unpredictable if anyone could forge
-     *     datagrams
+     * @param random generates the secret with which this node challenges new senders. Pass a {@code SecureRandom} if
+     *     anyone could forge datagrams
      */
     public Node(
             NodeSettings settings,

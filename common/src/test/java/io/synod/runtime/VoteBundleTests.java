@@ -10,6 +10,7 @@ import io.synod.protocol.StorageId;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.Trimmed;
+import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -131,6 +132,18 @@ class VoteBundleTests {
         vote(1, CLOSE_NANOS);
 
         assertThat(held()).isZero();
+    }
+
+    @Test
+    void s2AfterAFailedSyncTheHeldVotesAreNeverSent() {
+        vote(STREAM + 2, CLOSE_NANOS);
+        acceptor.reportsAtOnce = false;
+        acceptor.role().onNextRound.add(effects -> effects.write(new RecordingRole.TestWrite(1)));
+        round(cluster.now + 1);
+        acceptor.node.commitFailed(1, new IOException("EIO"), cluster.now);
+        round(cluster.now + VoteBundle.HELD_NANOS_MAX);
+        assertThat(acceptor.node.isFailed()).isFalse();
+        assertThat(held()).isEqualTo(2);
     }
 
     @Test

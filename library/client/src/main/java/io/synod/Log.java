@@ -98,9 +98,11 @@ public final class Log<T> {
      * Appends values with their streams and headers atomically, provided that the append's conditions hold.
      *
      * <p>The first call of this method in a process waits until learners have confirmed that the cluster supports
-     * streams. A call may also wait while a learner checks the append's positions, because the log may have been
-     * restored from a backup since they were read. The check is skipped for two seconds after each atomic append that
-     * this connection completes in the same log.
+     * streams.
+     *
+     * <p>A condition names a position that you read earlier. Restoring the log from a backup can make that position
+     * invalid, so the call may wait while a learner checks it. The check is skipped if this connection has completed an
+     * atomic append to that position's log in the last two seconds.
      *
      * <p>The cluster checks conditions against a table of recently written streams only. So it may refuse a condition
      * with an old position although the stream is unchanged. The library then submits the append again with a newer

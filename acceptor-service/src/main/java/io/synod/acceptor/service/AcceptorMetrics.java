@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * <table>
  * <caption>Meters</caption>
  * <tr><td>{@code paxos.acceptor.promises}</td><td>ballots promised to a prepare</td></tr>
- * <tr><td>{@code paxos.acceptor.accepts}</td><td>values accepted</td></tr>
+ * <tr><td>{@code paxos.acceptor.accepts}</td><td>batches accepted</td></tr>
  * <tr><td>{@code paxos.acceptor.preemptions}</td><td>prepares and accepts answered by preempted</td></tr>
  * <tr><td>{@code paxos.acceptor.repeats}</td><td>repeats answered</td></tr>
  * <tr><td>{@code paxos.acceptor.refusals}</td><td>accepts refused for lack of room: in what it may hold, on its disk, or among what waits for the disk</td></tr>
@@ -68,7 +68,7 @@ final class AcceptorMetrics implements MeterBinder {
         counter("paxos.acceptor.promises", AcceptorStats::promises)
                 .description("Ballots promised to a prepare").register(registry);
         counter("paxos.acceptor.accepts", AcceptorStats::accepts)
-                .description("Values accepted").register(registry);
+                .description("Batches accepted").register(registry);
         counter("paxos.acceptor.preemptions", AcceptorStats::preemptions)
                 .description("Prepares and accepts answered by preempted").register(registry);
         counter("paxos.acceptor.repeats", AcceptorStats::repeats)

@@ -25,8 +25,8 @@ public final class JacksonCodec<T> implements Codec<T> {
 
     private JacksonCodec(ObjectMapper mapper, JavaType type) {
         this.reader = mapper.readerFor(type);
-        // Bind the writer to the declared type only for containers and generic types. A writer that is bound to a class
-        // without polymorphic type information would leave out the properties of subclasses.
+        // Containers and generic types need a writer for the declared type. Other values are written by their runtime
+        // class, because a writer for a base class would leave out the properties of its subclasses.
         this.writer = type.isContainerType() || type.hasGenericTypes() ? mapper.writerFor(type) : mapper.writer();
         this.type = type;
     }

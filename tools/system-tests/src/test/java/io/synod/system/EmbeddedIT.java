@@ -77,6 +77,34 @@ class EmbeddedIT {
         }
     }
 
+    /** Follows the steps of "Replacing a member's host" in docs/embedding.md. */
+    @Test
+    void aLostMemberIsReplacedAndTheOthersRestartWithEitherList() throws IOException {
+        Synod synod = new Synod(directory);
+        try (KeyValueMembers members = new KeyValueMembers(directory)) {
+            Files.writeString(directory.resolve("cluster.properties"), "paxos.cluster.replicas=" + members.addresses());
+            members.start(0, 1, 2);
+            assertThat(members.store(0, "PUT", "/sky", "blue").status()).isEqualTo(200);
+            members.kill(0);
+
+            members.list(0, 1, 2, 3);
+            members.start(3);
+            assertThat(at(synod, "members", "replace", "replica", "0", members.address(3)).out()).contains("replica-3")
+                    .doesNotContain("replica-0");
+            assertThat(members.store(3, "GET", "/sky", "").json().path("value").asString()).isEqualTo("blue");
+
+            // Each restarted member can decide only together with the new member.
+            members.kill(1, 2);
+            members.list(0, 1, 2);
+            members.start(1);
+            assertThat(members.store(1, "PUT", "/sky", "grey").status()).isEqualTo(200);
+            members.kill(1);
+            members.list(1, 2, 3);
+            members.start(2);
+            assertThat(members.store(2, "GET", "/sky", "").json().path("value").asString()).isEqualTo("grey");
+        }
+    }
+
     private static Synod.Result at(Synod synod, String command, String... arguments) {
         List<String> all = new ArrayList<>(List.of(command, "--cluster", "cluster.properties"));
         all.addAll(List.of(arguments));

@@ -27,6 +27,7 @@ final class KeyValueMembers implements AutoCloseable {
     private final int offset = ProcessCluster.freeOffset();
     private final Map<Integer, Process> running = new HashMap<>();
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private List<Integer> listed = IntStream.range(0, COUNT).boxed().toList();
 
     /** @param options further arguments of each process */
     KeyValueMembers(Path directory, String... options) {
@@ -35,8 +36,17 @@ final class KeyValueMembers implements AutoCloseable {
     }
 
     String addresses() {
-        return IntStream.range(0, COUNT).mapToObj(id -> "127.0.0.1:" + (7_500 + offset + id))
+        return IntStream.rangeClosed(0, listed.getLast()).mapToObj(id -> listed.contains(id) ? address(id) : "-")
                 .collect(Collectors.joining(","));
+    }
+
+    String address(int id) {
+        return "127.0.0.1:" + (7_500 + offset + id);
+    }
+
+    /** Sets the ids, in rising order, whose addresses are given to the members that start from now on. */
+    void list(Integer... ids) {
+        listed = List.of(ids);
     }
 
     /** The HTTP port of a member's replica. */
