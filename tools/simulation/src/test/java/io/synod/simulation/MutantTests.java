@@ -10,6 +10,9 @@ import io.synod.runtime.NodeMutants;
 import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
+import java.util.Map;
+import java.util.PrimitiveIterator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -17,6 +20,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The checkers find faults: each way of breaking a rule is caught within a stated number of seeds. */
 class MutantTests {
+
+    /**
+     * The seed that is tried first, for the mutants that only a late seed catches. If that seed no longer catches its
+     * mutant, all other seeds are still tried, and the test prints the seed to enter here.
+     */
+    private static final Map<String, Integer> LIKELY_SEEDS = Map.of(
+            "takes over what it likes", 57,
+            "goes below the smaller quorum after a change", 55);
 
     static Stream<Arguments> mutants() {
         return Stream.of(
@@ -94,8 +105,11 @@ class MutantTests {
     void aMutantIsCaughtWithinTheStatedNumberOfSeeds(String name, Mix mix, int seedsMax, Roles mutant) {
         RunFailure caught = null;
         long seed = 0;
-        while (caught == null && seed < seedsMax) {
-            seed++;
+        PrimitiveIterator.OfInt seeds = IntStream
+                .concat(IntStream.of(LIKELY_SEEDS.getOrDefault(name, 1)), IntStream.rangeClosed(1, seedsMax))
+                .filter(candidate -> candidate <= seedsMax).distinct().iterator();
+        while (caught == null && seeds.hasNext()) {
+            seed = seeds.nextInt();
             caught = Simulation.run(Options.draw(seed, mix), mutant, null, false).failure();
         }
 
