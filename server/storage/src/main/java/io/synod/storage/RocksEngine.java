@@ -73,6 +73,8 @@ public final class RocksEngine implements AutoCloseable {
     private static final int LOGS_RECYCLED = 2;
     /** A sorted file is written out in steps of this size, so that its final sync does not hold up commits. */
     private static final long BYTES_PER_SYNC = 1 << 20;
+    /** Each flush adds to RocksDB's list of files, and a start reads the whole list. At this size it is rewritten. */
+    private static final long MANIFEST_BYTES_MAX = 16 << 20;
 
     /** Matches RocksDB's messages for the operations that can run out of room before a sync. */
     private static final Pattern BEFORE_A_SYNC = Pattern.compile("[Ww]hile (appending|pwrite|fallocate|open|link)");
@@ -80,6 +82,8 @@ public final class RocksEngine implements AutoCloseable {
     private final StoreIdentity identity;
     /** The mark is null if the engine is open only for reading. */
     private final @Nullable SyncedMark mark;
+    /** The rotation is null if the engine does not reuse its log files. */
+    private final @Nullable LogRotation rotation;
     private final DBOptions options;
     private final ColumnFamilyOptions familyOptions;
     private final WriteOptions synced = new WriteOptions().setSync(true);
@@ -98,7 +102,7 @@ public final class RocksEngine implements AutoCloseable {
                 .setErrorIfExists(create)
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 .setRecycleLogFileNum(identity.role() == RoleType.ACCEPTOR ? LOGS_RECYCLED : 0)
-                .setAtomicFlush(true).setBytesPerSync(BYTES_PER_SYNC)
+                .setAtomicFlush(true).setBytesPerSync(BYTES_PER_SYNC).setMaxManifestFileSize(MANIFEST_BYTES_MAX)
                 // A commit that failed is never tried again (rule S2).
                 .setMaxBgErrorResumeCount(0)
                 .setStatsDumpPeriodSec(0).setStatsPersistPeriodSec(0)
@@ -119,6 +123,7 @@ public final class RocksEngine implements AutoCloseable {
             closeOptions();
             throw e;
         }
+        rotation = options.recycleLogFileNum() > 0 ? new LogRotation(() -> db.getLiveFilesMetaData().size()) : null;
     }
 
     private static byte[] name(String name) {
@@ -255,6 +260,13 @@ public final class RocksEngine implements AutoCloseable {
     public void commit(WriteBatch batch) throws RocksDBException {
         db.write(synced, batch);
         Objects.requireNonNull(mark).set(begun);
+        if (rotation != null && rotation.isDueAfter(batch.getDataSize())) {
+            try {
+                flushIfLarge(family(0), 0);
+            } catch (RocksDBException e) {
+                // This commit is durable all the same. If the engine has failed, the next commit reports the cause.
+            }
+        }
     }
 
     /**

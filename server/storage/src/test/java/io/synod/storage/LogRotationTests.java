@@ -1,0 +1,109 @@
+package io.synod.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.protocol.RoleType;
+import io.synod.protocol.StorageId;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+
+class LogRotationTests {
+
+    private static final StoreIdentity IDENTITY =
+            new StoreIdentity("orders", RoleType.ACCEPTOR, 4, new StorageId(1, 2), new CommitTag(3, 4));
+    private static final byte[] FAMILY = {'a'};
+
+    private long committed;
+
+    @Test
+    void onlySmallCommitsRotateTheLog() {
+        LogRotation rotation = new LogRotation(() -> LogRotation.SORTED_FILES_MAX - 1);
+
+        assertThat(commitsThatRotate(rotation, LogRotation.COMMIT_BYTES_MAX + 1)).isEmpty();
+        assertThat(commitsThatRotate(rotation, LogRotation.COMMIT_BYTES_MAX)).containsExactly(LogRotation.COMMITS,
+                2 * LogRotation.COMMITS);
+    }
+
+    @Test
+    void aStoreThatIsNotTrimmedDoesNotCollectSmallFiles() {
+        assertThat(commitsThatRotate(new LogRotation(() -> LogRotation.SORTED_FILES_MAX), 100)).isEmpty();
+    }
+
+    /** Each log file gets smaller records than the one before, so that a reused file ends in outdated records. */
+    @Test
+    void smallCommitsReuseALogFileAndSurviveACrashAroundARotation(@TempDir Path root)
+            throws IOException, RocksDBException {
+        Path directory = root.resolve("engine");
+        RocksEngine.make(directory, IDENTITY, FAMILY);
+        try (RocksEngine engine = RocksEngine.open(directory, IDENTITY, RocksEngine.Sizes.USUAL, FAMILY)) {
+            commit(engine, LogRotation.COMMITS, 200);
+            for (int valueBytes : new int[] {100, 10}) {
+                // Pausing waits for the previous flush, and keeps the next flush from changing files during a copy.
+                engine.db().pauseBackgroundWork();
+                commit(engine, LogRotation.COMMITS - (int) (committed % LogRotation.COMMITS), valueBytes);
+                long size = Files.size(newestLog(directory));
+                assertThatACopyHasAllCommits(directory);
+
+                commit(engine, 3, valueBytes);
+
+                assertThat(newestLog(directory)).as("a reused file does not grow").hasSize(size);
+                assertThatACopyHasAllCommits(directory);
+                engine.db().continueBackgroundWork();
+            }
+        }
+    }
+
+    private static IntStream commitsThatRotate(LogRotation rotation, int commitBytes) {
+        return IntStream.rangeClosed(1, 2 * LogRotation.COMMITS).filter(commit -> rotation.isDueAfter(commitBytes));
+    }
+
+    private void commit(RocksEngine engine, int commits, int valueBytes) throws RocksDBException {
+        try (WriteBatch batch = new WriteBatch()) {
+            for (int i = 0; i < commits; i++) {
+                committed++;
+                engine.begin(committed, batch);
+                batch.put(engine.family(1), key(committed), new byte[valueBytes]);
+                engine.commit(batch);
+            }
+        }
+    }
+
+    /** A copy of the files of an open engine is what a killed process leaves. */
+    private void assertThatACopyHasAllCommits(Path directory) throws IOException, RocksDBException {
+        Path copy = Files.createDirectories(directory.resolveSibling("copy-" + committed).resolve("engine"));
+        for (Path file : filesIn(directory)) {
+            Files.copy(file, copy.resolve(file.getFileName()));
+        }
+        try (RocksEngine engine = RocksEngine.open(copy, IDENTITY, RocksEngine.Sizes.USUAL, FAMILY)) {
+            assertThat(engine.db().get(RocksEngine.COMMIT)).isEqualTo(IDENTITY.tag().mark(committed));
+            for (long commit = 1; commit <= committed; commit++) {
+                assertThat(engine.db().get(engine.family(1), key(commit))).as("commit %d", commit).isNotNull();
+            }
+        }
+    }
+
+    private static Path newestLog(Path directory) throws IOException {
+        return filesIn(directory).stream().filter(file -> file.toString().endsWith(".log"))
+                .max(Comparator.naturalOrder()).orElseThrow();
+    }
+
+    private static List<Path> filesIn(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
+    }
+
+    private static byte[] key(long commit) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(commit).array();
+    }
+}
