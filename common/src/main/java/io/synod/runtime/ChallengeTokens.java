@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  * is a keyed hash (HMAC-SHA256, truncated to 64 bits). The hash covers the time, the challenged node's id, and two
  * incarnations of that node: the one being challenged, and the one currently admitted. For a node without a configured
  * address, such as a client, it covers the source address too. The key is a secret of this process.
+ *
+ * <p>A datagram that is handed over inside the process cannot be forged, so its sender gets a token without the secret.
+ * Such a token is never valid in a datagram from a socket. A node without a socket therefore need not load the JDK's
+ * HMAC, which would take about a tenth of its start in a new JVM.
  */
 final class ChallengeTokens {
 
@@ -25,53 +29,49 @@ final class ChallengeTokens {
 
     private static final int SECRET_BYTES = 32;
 
-    private final Mac mac;
+    private final long ownIncarnation;
+    private final byte[] secret = new byte[SECRET_BYTES];
     private final ByteBuffer fixed = ByteBuffer.allocate(1 + 4 + 8 + 8 + 8);
-
-    ChallengeTokens(RandomGenerator random) {
-        byte[] secret = new byte[SECRET_BYTES];
-        random.nextBytes(secret);
-        try {
-            mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(secret, "HmacSHA256"));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has HMAC-SHA256", e);
-        }
-    }
+    private @Nullable Mac keyedMac;
 
     /**
-     * Returns the token for an incarnation at this time.
+     * The sender of a datagram, for whom a token is issued.
      *
      * @param admitted the incarnation that is now admitted under the same id, or 0. The token becomes invalid once
      *     another incarnation is admitted. So a late response from an earlier incarnation cannot displace the new
      *     incarnation
-     * @param address the source address of a client, or of another node without a configured address; null for a
+     * @param source the datagram's source address
+     * @param isKnownByAddress true for a client, and for another node without a configured address; false for a
      *     configured node, which is known by its id at any address
      */
-    long tokenFor(
-            NodeType type, int id, long incarnation, long admitted, @Nullable SocketAddress address, long nowNanos) {
-        return token(type, id, incarnation, admitted, address, Math.floorDiv(nowNanos, PERIOD_NANOS));
+    record Sender(NodeType type, int id, long incarnation, long admitted, SocketAddress source,
+            boolean isKnownByAddress) {}
+
+    ChallengeTokens(long ownIncarnation, RandomGenerator random) {
+        this.ownIncarnation = ownIncarnation;
+        random.nextBytes(secret);
     }
 
-    /** Returns whether a token was sent to this incarnation within the last two periods. */
-    boolean isValid(
-            long token,
-            NodeType type,
-            int id,
-            long incarnation,
-            long admitted,
-            @Nullable SocketAddress address,
-            long nowNanos) {
+    /** Returns the token for a sender at this time. */
+    long tokenFor(Sender sender, long nowNanos) {
+        return token(sender, Math.floorDiv(nowNanos, PERIOD_NANOS));
+    }
+
+    /** Returns whether a token was sent to this sender within the last two periods. */
+    boolean isValid(long token, Sender sender, long nowNanos) {
         long period = Math.floorDiv(nowNanos, PERIOD_NANOS);
-        return token == token(type, id, incarnation, admitted, address, period)
-                || token == token(type, id, incarnation, admitted, address, period - 1);
+        return token == token(sender, period) || token == token(sender, period - 1);
     }
 
-    private long token(
-            NodeType type, int id, long incarnation, long admitted, @Nullable SocketAddress address, long period) {
-        fixed.clear();
-        fixed.put((byte) type.code()).putInt(id).putLong(incarnation).putLong(admitted).putLong(period).flip();
-        mac.update(fixed);
+    private long token(Sender sender, long period) {
+        if (InProcessTransport.isInProcess(sender.source)) {
+            // The highest bit tells the token from that of a probe.
+            return (((ownIncarnation * 31 + sender.incarnation) * 31 + sender.admitted) * 31 + period) | Long.MIN_VALUE;
+        }
+        Mac mac = mac();
+        mac.update(fixed.clear().put((byte) sender.type.code()).putInt(sender.id).putLong(sender.incarnation)
+                .putLong(sender.admitted).putLong(period).flip());
+        SocketAddress address = sender.isKnownByAddress ? sender.source : null;
         if (address instanceof InetSocketAddress internet && internet.getAddress() != null) {
             mac.update((byte) internet.getPort());
             mac.update((byte) (internet.getPort() >>> 8));
@@ -80,5 +80,17 @@ final class ChallengeTokens {
             mac.update(address.toString().getBytes(StandardCharsets.UTF_8));
         }
         return ByteBuffer.wrap(mac.doFinal()).getLong();
+    }
+
+    private Mac mac() {
+        if (keyedMac == null) {
+            try {
+                keyedMac = Mac.getInstance("HmacSHA256");
+                keyedMac.init(new SecretKeySpec(secret, "HmacSHA256"));
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("every Java platform has HMAC-SHA256", e);
+            }
+        }
+        return keyedMac;
     }
 }

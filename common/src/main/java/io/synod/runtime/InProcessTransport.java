@@ -62,6 +62,11 @@ final class InProcessTransport implements Transport {
         this.socket = socket;
     }
 
+    /** Returns whether a datagram with this source was handed over inside the process. No socket reports such a source. */
+    static boolean isInProcess(SocketAddress source) {
+        return source instanceof Address;
+    }
+
     @Override
     public void open() throws IOException {
         if (socket != null) {

@@ -78,7 +78,7 @@ final class PeerGuard {
 
     PeerGuard(NodeSettings settings, RandomGenerator random) {
         this.settings = settings;
-        this.tokens = new ChallengeTokens(random);
+        this.tokens = new ChallengeTokens(settings.incarnation(), random);
         this.clients = new ClientTable(settings.bounds().clientsMax());
         ClusterLayout layout = settings.layout();
         List<NodeId> nodes = new ArrayList<>(layout.acceptorNodes());
@@ -259,13 +259,12 @@ final class PeerGuard {
 
     /** Returns the token with which the sender of the current datagram must answer a challenge. */
     long tokenFor(DatagramReader header, SocketAddress source, long nowNanos) {
-        return tokens.tokenFor(
-                header.senderType(),
-                header.senderId(),
-                header.incarnation(),
-                admittedOf(header),
-                addressOf(source),
-                nowNanos);
+        return tokens.tokenFor(senderOf(header, source), nowNanos);
+    }
+
+    private ChallengeTokens.Sender senderOf(DatagramReader header, SocketAddress source) {
+        return new ChallengeTokens.Sender(header.senderType(), header.senderId(), header.incarnation(),
+                admittedOf(header), source, knownByAddress);
     }
 
     /**
@@ -278,8 +277,7 @@ final class PeerGuard {
     RejectReason admit(DatagramReader header, SocketAddress source, long token, long nowNanos) {
         long incarnation = header.incarnation();
         SocketAddress address = addressOf(source);
-        if (!tokens.isValid(
-                token, header.senderType(), header.senderId(), incarnation, admittedOf(header), address, nowNanos)) {
+        if (!tokens.isValid(token, senderOf(header, source), nowNanos)) {
             return RejectReason.TOKEN;
         }
         Peer admitted = peer;

@@ -24,9 +24,10 @@ public final class SenderKeys {
 
     private static final String HMAC = "HmacSHA256";
 
-    private final Mac hmac = hmac();
     private final ByteBuffer info = ByteBuffer.allocate(DATAGRAMS.length + 8 + 1 + 4 + 8 + 8);
     private final long clusterId;
+    /** The HMAC is created at its first use, because loading it would slow the start of a node that has no key. */
+    private @Nullable Mac hmac;
 
     /**
      * Creates the key derivation for one cluster.
@@ -51,6 +52,9 @@ public final class SenderKeys {
         byte[] family = key.familySecret(sender == NodeType.CLIENT || receiver == NodeType.CLIENT);
         if (family == null) {
             return null;
+        }
+        if (hmac == null) {
+            hmac = hmac();
         }
         long epoch = sequence >>> DatagramCipher.EPOCH_BITS;
         info.clear();

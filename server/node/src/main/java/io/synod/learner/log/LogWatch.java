@@ -43,7 +43,8 @@ public final class LogWatch implements AutoCloseable {
             new PriorityQueue<>(Comparator.comparingLong((Follower follower) -> follower.wanted));
     /** The followers that want only one session's values. The lock guards this map. */
     private final Map<SessionId, Set<Follower>> bySession = new HashMap<>();
-    private final Thread thread;
+    /** The thread starts with the first follower, because many embedded nodes never have one. */
+    private volatile @Nullable Thread thread;
 
     /** The position up to which the log was scanned for {@link #bySession}. The lock guards it. */
     private LogPosition scanned = LogPosition.atStartOf(1);
@@ -52,8 +53,6 @@ public final class LogWatch implements AutoCloseable {
 
     public LogWatch(DeliveredLog log) {
         this.log = log;
-        this.thread = Thread.ofVirtual().name("log-watch").unstarted(this::run);
-        thread.start();
     }
 
     /** A follower of the log. One thread waits on it, and any thread may call {@link #release}. */
@@ -174,6 +173,7 @@ public final class LogWatch implements AutoCloseable {
      * @param only the session whose values are wanted, or null for all
      */
     public Follower follow(@Nullable SessionId only) {
+        startThread();
         Follower follower = new Follower(only);
         if (only != null) {
             lock.lock();
@@ -188,6 +188,14 @@ public final class LogWatch implements AutoCloseable {
             LockSupport.unpark(thread);
         }
         return follower;
+    }
+
+    private synchronized void startThread() {
+        if (thread == null) {
+            Thread watcher = Thread.ofVirtual().name("log-watch").unstarted(this::run);
+            thread = watcher;
+            watcher.start();
+        }
     }
 
     /** Ends the watch's thread and the waits of all followers. */
