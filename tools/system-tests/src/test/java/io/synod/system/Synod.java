@@ -29,7 +29,7 @@ final class Synod {
      * controller waits for values, so there are more carriers than a test has such readers.
      */
     static final String QUICK_START = "-XX:TieredStopAtLevel=1 -Xms96m -Djdk.reflect.useNativeAccessorOnly=true"
-            + " -Djdk.virtualThreadScheduler.parallelism=16";
+            + " -Djdk.virtualThreadScheduler.parallelism=16" + hugePagesOption();
 
     private final Path script;
     private final boolean quickStart;
@@ -71,6 +71,19 @@ final class Synod {
         Result requireOk() {
             assertThat(exit).as("exit status; err: %s out: %s", err, out).isZero();
             return this;
+        }
+    }
+
+    /**
+     * Returns the option that backs the heap with huge pages, which saves a start many page faults. The option
+     * is left out unless Linux gives such pages on request, because the JVM would refuse it or warn.
+     */
+    private static String hugePagesOption() {
+        try {
+            return Files.readString(Path.of("/sys/kernel/mm/transparent_hugepage/enabled")).contains("[madvise]")
+                    ? " -XX:+UseTransparentHugePages" : "";
+        } catch (IOException _) {
+            return "";
         }
     }
 
