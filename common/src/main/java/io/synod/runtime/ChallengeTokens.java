@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A datagram that is handed over inside the process cannot be forged, so its sender gets a token without the secret.
  * Such a token is never valid in a datagram from a socket. A node without a socket therefore need not load the JDK's
- * HMAC, which would take about a tenth of its start in a new JVM.
+ * HMAC, which is slow in a new JVM.
  */
 final class ChallengeTokens {
 

@@ -1,9 +1,7 @@
 package io.synod.storage;
 
-import java.io.IOException;
-
 /** A commit found no room on the disk. No part of the commit was synced, and earlier commits are not in doubt. */
-public final class DiskFullException extends IOException {
+public final class DiskFullException extends ResourceExhaustedException {
 
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,12 @@
 package io.synod.storage;
 
-import java.util.function.IntSupplier;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.RocksDB;
 
 /**
  * Decides when an engine that reuses its log files starts the next file early. RocksDB starts the next file only when
@@ -15,19 +21,20 @@ final class LogRotation {
     static final int COMMITS = 4_096;
     /** Commits above this average size soon fill a memtable, and an early flush would write their bytes twice. */
     static final int COMMIT_BYTES_MAX = 2 << 10;
-    /**
-     * Each early flush leaves a small sorted file, which stays open until a trim deletes it. So an engine that has this
-     * many sorted files does not flush early.
-     */
+    /** An early flush leaves small sorted files, which stay open until they are trimmed or compacted. */
     static final int SORTED_FILES_MAX = 64;
+    /** RocksDB makes a flush wait for compaction when a column family has nearly 20 files in level 0. */
+    static final int UNCOMPACTED_FILES_MAX = 16;
+    /** The number of files that the process must be able to open, for the flush and a compaction that may follow. */
+    private static final int SPARE_DESCRIPTORS = 32;
 
-    private final IntSupplier sortedFiles;
+    private final BooleanSupplier isHarmless;
     private int commits;
     private long bytes;
 
-    /** @param sortedFiles counts the engine's sorted files */
-    LogRotation(IntSupplier sortedFiles) {
-        this.sortedFiles = sortedFiles;
+    /** @param isHarmless says whether the engine can afford a flush now */
+    LogRotation(BooleanSupplier isHarmless) {
+        this.isHarmless = isHarmless;
     }
 
     /** Counts a commit, and returns whether the engine should start the next log file now. */
@@ -40,6 +47,23 @@ final class LogRotation {
         boolean wereSmall = bytes <= (long) COMMITS * COMMIT_BYTES_MAX;
         commits = 0;
         bytes = 0;
-        return wereSmall && sortedFiles.getAsInt() < SORTED_FILES_MAX;
+        return wereSmall && isHarmless.getAsBoolean();
+    }
+
+    /** Returns whether the engine can afford a flush that only serves speed. A flush that fails stops the engine. */
+    static boolean isHarmless(RocksDB db, Path directory) {
+        List<LiveFileMetaData> files = db.getLiveFilesMetaData();
+        return files.size() < SORTED_FILES_MAX
+                && files.stream().filter(file -> file.level() == 0).count() < UNCOMPACTED_FILES_MAX
+                && canOpen(directory.resolve("CURRENT"), SPARE_DESCRIPTORS);
+    }
+
+    /** Returns whether a file can be open this many times at once. */
+    private static boolean canOpen(Path file, int times) {
+        try (FileChannel channel = FileChannel.open(file)) {
+            return channel.isOpen() && (times == 1 || canOpen(file, times - 1));
+        } catch (IOException e) {
+            return false;
+        }
     }
 }

@@ -78,6 +78,7 @@ public final class RocksEngine implements AutoCloseable {
 
     /** Matches RocksDB's messages for the operations that can run out of room before a sync. */
     private static final Pattern BEFORE_A_SYNC = Pattern.compile("[Ww]hile (appending|pwrite|fallocate|open|link)");
+    private static final Pattern TOO_MANY_FILES = Pattern.compile("[Ww]hile (re)?open.*: Too many open files");
 
     private final StoreIdentity identity;
     /** The mark is null if the engine is open only for reading. */
@@ -123,7 +124,8 @@ public final class RocksEngine implements AutoCloseable {
             closeOptions();
             throw e;
         }
-        rotation = options.recycleLogFileNum() > 0 ? new LogRotation(() -> db.getLiveFilesMetaData().size()) : null;
+        rotation =
+                options.recycleLogFileNum() > 0 ? new LogRotation(() -> LogRotation.isHarmless(db, directory)) : null;
     }
 
     private static byte[] name(String name) {
@@ -229,13 +231,17 @@ public final class RocksEngine implements AutoCloseable {
 
     /**
      * Converts a failure of RocksDB. A disk that was full before anything was synced gives {@link DiskFullException}. A
-     * sync that finds no room (fsync(2)) does not, because the disk's contents are then unknown.
+     * sync that finds no room (fsync(2)) does not, because the disk's contents are then unknown. Too many open files
+     * give {@link ResourceExhaustedException}.
      */
     public static IOException failed(String what, RocksDBException cause) {
         Status status = cause.getStatus();
         if (status != null && status.getSubCode() == Status.SubCode.NoSpace
                 && BEFORE_A_SYNC.matcher(String.valueOf(status.getState())).find()) {
             return new DiskFullException("the disk is full: " + cause.getMessage(), cause);
+        }
+        if (status != null && TOO_MANY_FILES.matcher(String.valueOf(status.getState())).find()) {
+            return new ResourceExhaustedException("RocksDB " + what + ": " + cause.getMessage(), cause);
         }
         return new IOException("RocksDB " + what + ": " + cause.getMessage(), cause);
     }

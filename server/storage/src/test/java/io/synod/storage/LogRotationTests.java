@@ -14,6 +14,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -27,7 +30,7 @@ class LogRotationTests {
 
     @Test
     void onlySmallCommitsRotateTheLog() {
-        LogRotation rotation = new LogRotation(() -> LogRotation.SORTED_FILES_MAX - 1);
+        LogRotation rotation = new LogRotation(() -> true);
 
         assertThat(commitsThatRotate(rotation, LogRotation.COMMIT_BYTES_MAX + 1)).isEmpty();
         assertThat(commitsThatRotate(rotation, LogRotation.COMMIT_BYTES_MAX)).containsExactly(LogRotation.COMMITS,
@@ -35,8 +38,28 @@ class LogRotationTests {
     }
 
     @Test
-    void aStoreThatIsNotTrimmedDoesNotCollectSmallFiles() {
-        assertThat(commitsThatRotate(new LogRotation(() -> LogRotation.SORTED_FILES_MAX), 100)).isEmpty();
+    void aHarmfulFlushIsLeftOut() {
+        assertThat(commitsThatRotate(new LogRotation(() -> false), 100)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStoreThatIsNotTrimmedDoesNotCollectSmallFiles(boolean compacts, @TempDir Path root)
+            throws IOException, RocksDBException {
+        Path directory = root.resolve("engine");
+        RocksEngine.make(directory, IDENTITY, FAMILY);
+        int bound = compacts ? LogRotation.SORTED_FILES_MAX : LogRotation.UNCOMPACTED_FILES_MAX;
+        try (RocksEngine engine = RocksEngine.open(directory, IDENTITY, RocksEngine.Sizes.USUAL, FAMILY)) {
+            engine.db().setOptions(engine.family(1),
+                    MutableColumnFamilyOptions.builder().setDisableAutoCompactions(!compacts).build());
+
+            while (committed <= bound && LogRotation.isHarmless(engine.db(), directory)) {
+                commit(engine, 1, 10);
+                engine.flush();
+            }
+
+            assertThat(committed).isBetween(1L, (long) bound);
+        }
     }
 
     /** Each log file gets smaller records than the one before, so that a reused file ends in outdated records. */

@@ -33,6 +33,19 @@ class RocksEngineTests {
         assertThat(RocksEngine.failed("cannot commit", failure) instanceof DiskFullException).isEqualTo(full);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+            "While open a file for appending: /data/000014.log: Too many open files, true",
+            "while reopen file for write: /data/000014.log: Too many open files in system, true",
+            "While open a file for appending: /data/000014.log: Input/output error, false",
+    })
+    void tooManyOpenFilesLeaveTheStoreUsable(String state, boolean usable) {
+        IOException failure = RocksEngine.failed("cannot commit",
+                new RocksDBException(state, new Status(Status.Code.IOError, Status.SubCode.None, state)));
+
+        assertThat(failure).isExactlyInstanceOf(usable ? ResourceExhaustedException.class : IOException.class);
+    }
+
     private static StoreIdentity identity(RoleType role) {
         return new StoreIdentity("orders", role, 4, new StorageId(1, 2), new CommitTag(3, 4));
     }

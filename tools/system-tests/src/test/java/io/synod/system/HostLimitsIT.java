@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.Writer;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +47,12 @@ class HostLimitsIT {
                 Await.until("the cause is logged", SOON, () -> cluster.log(REPLICA).contains("Too many open files"));
                 // The disk is looked at twice a second, and the load lasts for several looks.
                 cluster.synod().run("bench", "-o", "1", "--warmup", "0s", "--duration", "2s").requireOk();
+                // After 4,096 small commits an acceptor would start another log file, if it could open one.
+                Synod.Running submit = cluster.synod().startWithPipe("submit", "-q", "-o", "1");
+                try (Writer lines = submit.process().outputWriter(StandardCharsets.UTF_8)) {
+                    lines.write("v\n".repeat(4_200));
+                }
+                submit.await(Duration.ofMinutes(2)).requireOk();
             } finally {
                 for (Socket socket : held) {
                     socket.close();

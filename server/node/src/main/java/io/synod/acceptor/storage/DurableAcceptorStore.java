@@ -11,7 +11,7 @@ import io.synod.runtime.CommitReports;
 import io.synod.runtime.StorageState;
 import io.synod.runtime.StoreUnusableException;
 import io.synod.storage.CommitMarks;
-import io.synod.storage.DiskFullException;
+import io.synod.storage.ResourceExhaustedException;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreFiles;
 import io.synod.storage.StoreIdentity;
@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * loop would gain.
  *
  * <p>After a failed commit the store commits nothing more, and no later process opens it (rule S2), because the file
- * contents that the system shows may not be on the disk. A store that failed on a full disk may be opened again, since
- * a full disk is found before anything is synced.
+ * contents that the system shows may not be on the disk. A store that failed on a full disk or on too many open
+ * files may be opened again, since both are found before anything is synced.
  *
  * <p>One thread calls {@link #recover} and {@link #close}, the loop's thread calls {@link #commit}, and any thread may
  * call {@link #state}.
@@ -260,7 +260,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
 
     private void fail(Throwable cause) {
         failed = true;
-        if (cause instanceof DiskFullException) {
+        if (cause instanceof ResourceExhaustedException) {
             log.error("The store in {} failed, and the acceptor votes no more until it is restarted: {}", path,
                     cause.toString());
             return;

@@ -14,7 +14,7 @@ import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.StorageState;
 import io.synod.runtime.StoreUnusableException;
 import io.synod.storage.CommitMarks;
-import io.synod.storage.DiskFullException;
+import io.synod.storage.ResourceExhaustedException;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreFiles;
 import io.synod.storage.StoreIdentity;
@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  * after each commit. The instances that are delivered meanwhile form the next group.
  *
  * <p>After a failed commit the store commits nothing more, and no later process opens it, because the file contents
- * that the system shows may not be on the disk. A store that failed on a full disk may be opened again, since a full
- * disk is found before anything is synced.
+ * that the system shows may not be on the disk. A store that failed on a full disk or on too many open files may be
+ * opened again, since both are found before anything is synced.
  */
 public final class DurableLearnerStore implements LearnerStore {
 
@@ -383,7 +383,7 @@ public final class DurableLearnerStore implements LearnerStore {
     private void fail(Throwable cause) {
         failure = cause.toString();
         log.error("The store in {} failed, and the learner stops: {}", path, cause.toString());
-        if (!(cause instanceof DiskFullException)) {
+        if (!(cause instanceof ResourceExhaustedException)) {
             try {
                 Objects.requireNonNull(directory).markFailed(cause);
             } catch (IOException e) {

@@ -223,14 +223,17 @@ class DurableAcceptorStoreTests {
     /** The borders of the log's blocks fall on every part of a commit. */
     @Test
     void aLogOfManySmallCommitsIsNotTakenForADamagedOne() {
-        int commits = 8_000;
+        // The store starts another log file after 4,096 small commits, so each file is recovered shortly before that.
+        int commitsInALog = 4_090;
         try (StoreBench bench = StoreBench.open(directory())) {
-            for (int instance = 1; instance <= commits; instance++) {
+            for (int instance = 1; instance <= 2 * commitsInALog; instance++) {
                 bench.commit(StoreBench.accepted(instance, instance % 3));
-            }
-            Path killed = StoreBench.copy(directory(), temporary.resolve("killed"));
-            try (StoreBench after = StoreBench.open(killed)) {
-                assertThat(after.recovered.accepted()).hasSize(commits);
+                if (instance % commitsInALog == 0) {
+                    Path killed = StoreBench.copy(directory(), temporary.resolve("killed-" + instance));
+                    try (StoreBench after = StoreBench.open(killed)) {
+                        assertThat(after.recovered.accepted()).hasSize(instance);
+                    }
+                }
             }
         }
     }
