@@ -10,6 +10,7 @@ import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.RegisterLearner;
 import io.synod.role.Effects;
+import io.synod.role.Links;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -374,9 +375,14 @@ final class AcceptorTracker {
         return views;
     }
 
-    void onRound(long nowNanos, long delivered, Effects effects) {
+    void onRound(Links links, long nowNanos, long delivered, Effects effects) {
         if (nowNanos >= nextSourceCheckNanos) {
             nextSourceCheckNanos = nowNanos + settings.sourceSilentNanos() / 4;
+            // The source's vote arrives with its batch, so the vote for a large batch is late. Another source would
+            // send the same bytes again over the same line.
+            if (links.to(settings.layout().acceptor(source)).isReceiving(nowNanos)) {
+                states[source].missedSinceNanos = NEVER;
+            }
             checkSource(nowNanos, effects);
         }
         for (int acceptor = 0; acceptor < states.length; acceptor++) {

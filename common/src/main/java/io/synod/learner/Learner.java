@@ -133,7 +133,7 @@ public final class Learner implements Role {
         if (!settings.ownSessions()) {
             begin(delivery.state().position() + 1, effects);
         }
-        acceptors.onRound(nowNanos, tellable(delivered()), effects);
+        acceptors.onRound(links, nowNanos, tellable(delivered()), effects);
     }
 
     @Override
@@ -547,7 +547,7 @@ public final class Learner implements Role {
             acceptors.nameSessions(delivery.state().sessions().ids(), nowNanos);
         }
         if (!isStopped()) {
-            acceptors.onRound(nowNanos, tellable(delivered()), effects);
+            acceptors.onRound(links, nowNanos, tellable(delivered()), effects);
         }
         if (isRunning()) {
             placeQuestions.onDelivered(logId(), delivered(), effects);

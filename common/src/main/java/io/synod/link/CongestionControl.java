@@ -87,6 +87,14 @@ final class CongestionControl {
     private long queueUntilNanos = Long.MIN_VALUE;
     private long reducedNanos = Long.MIN_VALUE;
 
+    /** The size of the window one step of growth before its last reduction. The path is nearly full at that size. */
+    private double fullWindow;
+
+    /** The longest recent queueing delay, and when it was measured. It is replaced after two round trips. */
+    private long peakQueueNanos;
+
+    private long peakSeenNanos = Long.MIN_VALUE;
+
     /** How many bytes pacing allows to be sent now. This credit becomes negative if a sent fragment exceeds it. */
     private double credit;
 
@@ -183,14 +191,21 @@ final class CongestionControl {
             lossShare *= Math.pow(1 - 1.0 / LOSS_FRAGMENTS, fragments);
         }
         long queueNanos = roundTrip.queueNanos();
+        if (queueNanos >= peakQueueNanos || nowNanos - 2 * roundTrip.smoothedNanos() > peakSeenNanos) {
+            peakQueueNanos = queueNanos;
+            peakSeenNanos = nowNanos;
+        }
+        boolean wasFull = nowNanos - FULL_NANOS <= reducedNanos;
         slowStart &= queueNanos <= Math.max(QUEUE_NANOS, roundTrip.minNanos() / 8);
         // A short queueing delay may just come from a busy host. It counts as congestion only if a recent loss has
         // shown that the path is full.
-        if (queueNanos > (nowNanos - FULL_NANOS <= reducedNanos ? QUEUE_NANOS : LONG_QUEUE_NANOS)) {
+        if (queueNanos > (wasFull ? QUEUE_NANOS : LONG_QUEUE_NANOS)) {
             queueUntilNanos = nowNanos + 3 * roundTrip.smoothedNanos();
         }
         if (nowNanos <= usedUntilNanos) {
-            boolean careful = nowNanos <= queueUntilNanos || lossShare > LOSS_SHARE_MAX;
+            // The queue drains between two large messages, so an empty queue alone does not show that there is room.
+            boolean careful =
+                    nowNanos <= queueUntilNanos || lossShare > LOSS_SHARE_MAX || wasFull && window >= fullWindow;
             window += bytes * (slowStart ? SLOW_START_GROWTH : careful ? chunkBytes / window : GROWTH);
         }
         // Limit the window to the bytes that the receiver's buffer and the path can hold. Without pacing, only the
@@ -203,10 +218,13 @@ final class CongestionControl {
     /** Adjusts the window after the loss of a fragment that was sent at {@code sentNanos}. */
     void onLost(long sentNanos, long nowNanos) {
         lossShare += (1 - lossShare) / LOSS_FRAGMENTS;
+        // A loss at the end of a burst is noticed only after the queue that caused it has drained.
+        long queueNanos = Math.max(roundTrip.queueNanos(), peakSeenNanos > sentNanos ? peakQueueNanos : 0);
         // The share of the window that fits on the path without forming a queue.
-        double unqueued = 1 - (double) (roundTrip.queueNanos() - QUEUE_NANOS) / Math.max(1, roundTrip.recentNanos());
+        double unqueued = 1 - (double) (queueNanos - QUEUE_NANOS) / Math.max(1, roundTrip.recentNanos());
         double kept = lossShare > LOSS_SHARE_MAX ? KEPT_MIN : Math.max(KEPT_MIN, unqueued);
         if (kept < 1 && sentNanos > reducedNanos) {
+            fullWindow = window / (1 + GROWTH);
             window = Math.max(bytesMin, window * kept);
             slowStart = false;
             reducedNanos = nowNanos;

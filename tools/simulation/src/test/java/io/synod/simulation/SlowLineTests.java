@@ -77,7 +77,10 @@ class SlowLineTests {
 
     @ParameterizedTest(name = "{0} µs one way, {1} values of {2} bytes")
     @CsvSource({"100, 100, 8192, 2, 0.85, 5.3", "40000, 100, 8192, 5, 0.35, 5.3", "40000, 2, 1048576, 6, 0.18, 5.3",
-            "40000, 1, 1024, 2, 0.0006, 5.8"})
+            "40000, 1, 1024, 2, 0.0006, 5.8",
+            // With large values, a small change of the delay changes which bursts overflow a queue.
+            "36000, 2, 1048576, 6, 0.18, 5.3", "38000, 2, 1048576, 6, 0.18, 5.3", "39000, 2, 1048576, 6, 0.18, 5.3",
+            "41000, 2, 1048576, 6, 0.18, 5.3"})
     void withoutLossHardlyAnythingIsSentTwice(int oneWayMicros, int outstanding, int valueBytes, int seconds,
             double lineShareMin, double sentMax) {
         Outcome outcome = run(oneWayMicros, 0, outstanding, valueBytes, seconds);
