@@ -32,6 +32,8 @@ final class AcceptorTracker {
      * The delay keeps the learner from switching back and forth when that acceptor's disk is slow.
      */
     private static final long RETURN_NANOS = 5_000_000_000L;
+    /** If a batch takes longer than this to arrive, the path from another acceptor may be faster. */
+    private static final long ARRIVING_NANOS_MAX = 2_000_000_000L;
     private static final long NEVER = Long.MAX_VALUE;
     private static final int NO_ACCEPTOR = -1;
 
@@ -378,12 +380,7 @@ final class AcceptorTracker {
     void onRound(Links links, long nowNanos, long delivered, Effects effects) {
         if (nowNanos >= nextSourceCheckNanos) {
             nextSourceCheckNanos = nowNanos + settings.sourceSilentNanos() / 4;
-            // The source's vote arrives with its batch, so the vote for a large batch is late. Another source would
-            // send the same bytes again over the same line.
-            if (links.to(settings.layout().acceptor(source)).isReceiving(nowNanos)) {
-                states[source].missedSinceNanos = NEVER;
-            }
-            checkSource(nowNanos, effects);
+            checkSource(links, nowNanos, effects);
         }
         for (int acceptor = 0; acceptor < states.length; acceptor++) {
             State state = states[acceptor];
@@ -409,9 +406,9 @@ final class AcceptorTracker {
         effects.send(settings.layout().acceptorNodes(), new RegisterLearner(logId, delivered, false));
     }
 
-    private void checkSource(long nowNanos, Effects effects) {
+    private void checkSource(Links links, long nowNanos, Effects effects) {
         boolean speaks = speaks(source, nowNanos);
-        if (speaks && !lags(source)) {
+        if (speaks && (!lags(source) || isBatchArriving(links, nowNanos))) {
             int here = settings.replicaHere();
             if (hasReplicaHere() && source != here && nowNanos - sourceChangedNanos >= RETURN_NANOS
                     && speaks(here, nowNanos) && !lags(here)) {
@@ -429,6 +426,15 @@ final class AcceptorTracker {
         if (next != NO_ACCEPTOR) {
             changeSource(next, speaks ? "sends no votes" : "is silent", nowNanos, effects);
         }
+    }
+
+    /**
+     * Returns whether a lagging source may just be busy sending a large batch, whose vote arrives with the batch.
+     * Another source would send the same bytes again over the same line.
+     */
+    private boolean isBatchArriving(Links links, long nowNanos) {
+        return nowNanos - states[source].missedSinceNanos <= ARRIVING_NANOS_MAX
+                && links.to(settings.layout().acceptor(source)).isReceiving(nowNanos);
     }
 
     private void changeSource(int next, String reason, long nowNanos, Effects effects) {

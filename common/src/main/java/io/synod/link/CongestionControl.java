@@ -87,7 +87,7 @@ final class CongestionControl {
     private long queueUntilNanos = Long.MIN_VALUE;
     private long reducedNanos = Long.MIN_VALUE;
 
-    /** The size of the window one step of growth before its last reduction. The path is nearly full at that size. */
+    /** The size of the window just before its last reduction. */
     private double fullWindow;
 
     /** The longest recent queueing delay, and when it was measured. It is replaced after two round trips. */
@@ -205,7 +205,7 @@ final class CongestionControl {
         if (nowNanos <= usedUntilNanos) {
             // The queue drains between two large messages, so an empty queue alone does not show that there is room.
             boolean careful =
-                    nowNanos <= queueUntilNanos || lossShare > LOSS_SHARE_MAX || wasFull && window >= fullWindow;
+                    nowNanos <= queueUntilNanos || lossShare > LOSS_SHARE_MAX || wasFull && isNearFullWindow();
             window += bytes * (slowStart ? SLOW_START_GROWTH : careful ? chunkBytes / window : GROWTH);
         }
         // Limit the window to the bytes that the receiver's buffer and the path can hold. Without pacing, only the
@@ -213,6 +213,14 @@ final class CongestionControl {
         long held = bufferBytes * 3L / 4 + (paces() ? roundTrip.minNanos() * PATH_BYTES_PER_NANO : 0);
         window = Math.max(bytesMin,
                 Math.min(window, (double) Math.min(held, (long) LinkFragment.SPAN_MAX * chunkBytes)));
+    }
+
+    /**
+     * Returns whether the window is within one step of fast growth of the size that filled the path. A window that has
+     * grown beyond that range without a loss shows that the path has more room now.
+     */
+    private boolean isNearFullWindow() {
+        return window >= fullWindow / (1 + GROWTH) && window <= fullWindow * (1 + GROWTH);
     }
 
     /** Adjusts the window after the loss of a fragment that was sent at {@code sentNanos}. */
@@ -224,7 +232,7 @@ final class CongestionControl {
         double unqueued = 1 - (double) (queueNanos - QUEUE_NANOS) / Math.max(1, roundTrip.recentNanos());
         double kept = lossShare > LOSS_SHARE_MAX ? KEPT_MIN : Math.max(KEPT_MIN, unqueued);
         if (kept < 1 && sentNanos > reducedNanos) {
-            fullWindow = window / (1 + GROWTH);
+            fullWindow = window;
             window = Math.max(bytesMin, window * kept);
             slowStart = false;
             reducedNanos = nowNanos;

@@ -8,6 +8,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
+import io.synod.protocol.NodeId;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Membership;
@@ -19,6 +20,8 @@ import io.synod.protocol.message.Message;
 import io.synod.protocol.message.RegisterLearner;
 import io.synod.protocol.message.Trimmed;
 import io.synod.role.Effects;
+import io.synod.role.LinkState;
+import io.synod.role.Links;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -113,6 +116,60 @@ class AcceptorTrackerTests {
             live(50 * MILLIS, 0, 1, 2);
         }
         assertThat(source()).isNotEqualTo(first);
+    }
+
+    @Test
+    void aSourceWhoseBatchIsStillArrivingIsKeptButNotForEver() {
+        harness.learner.useLinks(new ReceivingLinks());
+        live(1_000 * MILLIS, 0, 1, 2);
+        int first = source();
+        for (long instance = 1; instance <= 25; instance++) {
+            harness.vote((first + 1) % 3, instance, 1, VALUE).vote((first + 2) % 3, instance, 1, VALUE);
+            live(100 * MILLIS, 0, 1, 2);
+            if (instance == 19) {
+                assertThat(source()).isEqualTo(first);
+            }
+        }
+        assertThat(source()).isNotEqualTo(first);
+    }
+
+    /** On each of these links, a message is always arriving. */
+    private static final class ReceivingLinks implements Links, LinkState {
+
+        @Override
+        public boolean areUsed() {
+            return true;
+        }
+
+        @Override
+        public LinkState to(NodeId peer) {
+            return this;
+        }
+
+        @Override
+        public long timeoutNanos() {
+            return 0;
+        }
+
+        @Override
+        public int batchBytes() {
+            return Integer.MAX_VALUE;
+        }
+
+        @Override
+        public long nanosFor(long bytes, long nowNanos) {
+            return 0;
+        }
+
+        @Override
+        public boolean carries(long sentNanos, long nowNanos) {
+            return false;
+        }
+
+        @Override
+        public boolean isReceiving(long nowNanos) {
+            return true;
+        }
     }
 
     @Test
