@@ -177,8 +177,15 @@ public final class StoreDirectory implements AutoCloseable {
         }
     }
 
-    /** Returns the exception for a store that has lost durable data and must not be used. No file is changed. */
+    /**
+     * Returns the exception for a store that has lost durable data and must not be used. If the store could not be read
+     * only because of too many open files, the exception says that instead. No file is changed.
+     */
     public StoreUnusableException damaged(String what, @Nullable Throwable cause) {
+        if (what.contains("Too many open files")) {
+            return new StoreUnusableException("the store in " + path + " cannot be opened: " + what
+                    + "; raise the limit of open files, and start again", cause);
+        }
         return new StoreUnusableException("the store in " + path + " is damaged, and what is left of it is not used: "
                 + what + wayBack(), cause);
     }

@@ -75,6 +75,17 @@ class DurableAcceptorStoreTests {
         store.close();
     }
 
+    @Test
+    void tooManyOpenFilesAtTheStartAreNotCalledDamage() {
+        StoreIdentity fresh = new StoreIdentity("test", RoleType.ACCEPTOR, 0, StoreBench.STORAGE, new CommitTag(1, 2));
+        DurableAcceptorStore store = new DurableAcceptorStore(directory(), fresh, (engine, identity) -> {
+            throw new IOException("000012.sst: Too many open files");
+        }, -1, System::nanoTime);
+
+        assertThatThrownBy(store::recover).hasMessageContaining("raise the limit of open files")
+                .hasMessageNotContainingAny("damaged", "empty directory");
+    }
+
     /** Cannot be read, and so can only be closed. */
     private record UnreadableTable(AcceptorTable table) implements AcceptorTable {
 
