@@ -5,9 +5,11 @@ import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * {@code /proc/net/udp}.
  */
 final class KernelDrops {
+
+    private static final int INODE_COLUMN = 9;
 
     private KernelDrops() {}
 
@@ -44,10 +48,12 @@ final class KernelDrops {
         String bound = local.getAddress().isAnyLocalAddress() ? port(local) : hex(local);
         String connected = remote == null ? null : hex(remote);
         OptionalLong sum = OptionalLong.empty();
+        // The table is read in several system calls, and lists a socket twice if another socket opens in between.
+        Set<String> counted = new HashSet<>();
         for (int i = 1; i < lines.size(); i++) {
             String[] columns = lines.get(i).trim().split("\\s+");
-            if (columns.length > 3 && columns[1].endsWith(bound)
-                    && (connected == null || columns[2].equals(connected))) {
+            if (columns.length > INODE_COLUMN && columns[1].endsWith(bound)
+                    && (connected == null || columns[2].equals(connected)) && counted.add(columns[INODE_COLUMN])) {
                 sum = OptionalLong.of(sum.orElse(0) + Long.parseLong(columns[columns.length - 1]));
             }
         }

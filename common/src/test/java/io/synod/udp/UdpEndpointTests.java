@@ -190,6 +190,14 @@ class UdpEndpointTests {
         assertThat(KernelDrops.find(table, new InetSocketAddress("127.0.0.1", 7_701), null)).isEmpty();
     }
 
+    @Test
+    void aSocketThatTheTableListsTwiceIsCountedOnce() {
+        String socket = "1234: 0100007F:1E14 00000000:0000 07 00000000:00000000 00:00000000 00000000 0 0 ";
+        List<String> table = List.of("heading", socket + "12 2 0 17", socket + "13 2 0 4", socket + "12 2 0 17");
+
+        assertThat(KernelDrops.find(table, new InetSocketAddress("127.0.0.1", 7_700), null)).hasValue(21);
+    }
+
     private int countLeft(UdpEndpoint endpoint) throws IOException {
         int left = 0;
         DatagramBatch batch = settings.newBatch();
