@@ -92,7 +92,7 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- A bill of materials that an earlier release left among the classes may name other libraries than this build packs. -->
     <synod.jar.excludes>META-INF/sbom/**</synod.jar.excludes>
-    <!-- The highest tier of the JVM that runs the linters: 1 is C1, 4 is C2. -->
+    <!-- The highest tier of a javac that Maven starts for the linters: 1 is C1, 4 is C2. -->
     <synod.lint.tier>1</synod.lint.tier>
     <!-- Profiles turn these steps on and off by their phase. Maven does not even fetch the plugin of a step in no phase. -->
     <synod.phase.bill-of-materials>none</synod.phase.bill-of-materials>
@@ -101,6 +101,8 @@
     <synod.test.forks>1</synod.test.forks>
     <!-- The unit tests of most modules end before C2 would pay, and it would take the processor from the module beside them. -->
     <synod.test.jit-args>-XX:TieredStopAtLevel=1</synod.test.jit-args>
+    <!-- Tests that run for long enough use C2, which takes less time if it inlines as little as it does in the services. -->
+    <synod.test.little-inlining>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</synod.test.little-inlining>
     <synod.test.jvm-args>-Xms512m -Xmx1g -XX:+UseParallelGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC -Duser.language=en</synod.test.jvm-args>
     <uplot.version>1.6.24</uplot.version>
   </properties>
@@ -257,7 +259,6 @@
                 </compileSourceRoots>
                 <outputDirectory>${project.build.directory}/linted-classes</outputDirectory>
                 <proc>none</proc>
-                <fork>true</fork>
                 <showWarnings>true</showWarnings>
                 <failOnWarning>true</failOnWarning>
                 <annotationProcessorPaths combine.self="override">
@@ -304,6 +305,7 @@
                     -Xep:TypeParameterUnusedInFormals:OFF \
                     -Xep:UnnecessaryLambda:OFF \
                     -Xep:UnnecessaryParentheses:OFF</arg>
+                  <!-- These apply where Maven starts a javac. For the compiler in Maven's own JVM, .mvn/jvm.config opens the same packages. -->
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -344,7 +346,7 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <configuration>
-            <argLine>${synod.test.jvm-args}</argLine>
+            <argLine>${synod.test.jvm-args} ${synod.test.little-inlining}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <includes>
               <include>**/*IT.java</include>

@@ -17,8 +17,8 @@
   <properties>
     <!-- The share of their seeds that tests of the genuine roles run. Mutants and seeds that once failed always run in full. -->
     <synod.simulation.percent>5</synod.simulation.percent>
-    <!-- These tests compute for long enough that C2 pays, if it inlines as little as it does in the services. -->
-    <synod.test.jit-args>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</synod.test.jit-args>
+    <!-- These tests compute for long enough that C2 pays. -->
+    <synod.test.jit-args>${synod.test.little-inlining}</synod.test.jit-args>
     <!-- ".ci/run" skips this module's tests in one build, and runs them in another build beside it. -->
     <synod.simulation.skip>${skipTests}</synod.simulation.skip>
   </properties>
