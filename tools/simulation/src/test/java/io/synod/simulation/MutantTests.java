@@ -22,10 +22,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MutantTests {
 
     /**
-     * The seed that is tried first, for the mutants that only a late seed catches. If that seed no longer catches its
+     * The seed that is tried first, for the mutants that the first seeds do not catch. If that seed no longer catches its
      * mutant, all other seeds are still tried, and the test prints the seed to enter here.
      */
     private static final Map<String, Integer> LIKELY_SEEDS = Map.of(
+            "forgets its promise on restart", 8,
+            "excludes a learner that is alive", 7,
+            "checks only acceptors", 7,
+            "answers a co-located role before the commit", 10,
+            "counts votes of any ballot", 7,
+            "takes value bytes of a lower ballot", 14,
+            "forgets the keys of a snapshot", 9,
             "takes over what it likes", 57,
             "goes below the smaller quorum after a change", 55);
 
