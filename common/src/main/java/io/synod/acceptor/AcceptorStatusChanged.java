@@ -2,6 +2,8 @@ package io.synod.acceptor;
 
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.role.Output;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports that an acceptor's status, or the reason for that status, has changed.
@@ -12,4 +14,17 @@ import io.synod.role.Output;
  * @param remedy what an operator must do so that the acceptor votes again
  */
 public record AcceptorStatusChanged(AcceptorBeacon.Status status, String reason, RejoinRemedy remedy)
-        implements Output {}
+        implements Output {
+
+    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof AcceptorStatusChanged that && status == that.status && reason.equals(that.reason)
+                && remedy == that.remedy;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(status, reason, remedy);
+    }
+}

@@ -12,16 +12,10 @@ public final class PropertyNames {
 
     /** The property names, keyed by their {@link #uniform} form. */
     private static final Map<String, String> KNOWN = new TreeMap<>();
-    /**
-     * The property names, for looking up environment variables. Each name is keyed by its letters and digits alone,
-     * because environment variables do not distinguish dots from dashes.
-     */
-    private static final Map<String, String> KNOWN_VARIABLES = new TreeMap<>();
 
     static {
         for (Property<?> property : PaxosProperties.all()) {
             KNOWN.put(uniform(property.name()), property.name());
-            KNOWN_VARIABLES.put(letters(property.name()), property.name());
         }
     }
 
@@ -39,7 +33,7 @@ public final class PropertyNames {
 
     /** Returns whether an environment variable, such as {@code PAXOS_CLUSTER_ACCEPTORS_0}, stands for a property. */
     public static boolean isKnownVariable(String variable) {
-        return KNOWN_VARIABLES.containsKey(letters(variable.replaceFirst("_\\d+_?$", "")));
+        return byLetters().containsKey(letters(variable.replaceFirst("_\\d+_?$", "")));
     }
 
     /**
@@ -48,10 +42,21 @@ public final class PropertyNames {
      * @param where the place at which the name was found, such as a line of a file
      */
     public static ConfigurationException unknown(String name, String where) {
-        String near = NearestName.among(KNOWN_VARIABLES.keySet(), letters(withoutIndex(name)));
+        Map<String, String> known = byLetters();
+        String near = NearestName.among(known.keySet(), letters(withoutIndex(name)));
         return ConfigurationException.unknown(name, where, near == null
                 ? "docs/configuration.md lists what there is"
-                : "did you mean " + KNOWN_VARIABLES.get(near) + "?");
+                : "did you mean " + known.get(near) + "?");
+    }
+
+    /**
+     * Returns the property names, each keyed by its letters and digits alone, because environment variables do not
+     * distinguish dots from dashes.
+     */
+    private static Map<String, String> byLetters() {
+        Map<String, String> names = new TreeMap<>();
+        KNOWN.values().forEach(name -> names.put(letters(name), name));
+        return names;
     }
 
     /**
@@ -63,7 +68,7 @@ public final class PropertyNames {
     }
 
     static String withoutIndex(String name) {
-        return name.replaceFirst("\\[\\d*]$", "");
+        return name.contains("]") ? name.replaceFirst("\\[\\d*]$", "") : name;
     }
 
     /** Returns only the letters and digits of a name, in lower case. */
@@ -76,13 +81,15 @@ public final class PropertyNames {
      * expression, because it is called hundreds of times during startup.
      */
     private static String keep(String name, String signs) {
-        StringBuilder kept = new StringBuilder(name.length());
-        for (int i = 0; i < name.length(); i++) {
-            char next = name.charAt(i);
-            if (next <= 'z' && Character.isLetterOrDigit(next) || signs.indexOf(next) >= 0) {
-                kept.append(Character.toLowerCase(next));
+        char[] kept = name.toCharArray();
+        int length = 0;
+        for (char next : kept) {
+            if (next >= 'A' && next <= 'Z') {
+                kept[length++] = Character.toLowerCase(next);
+            } else if (next >= 'a' && next <= 'z' || next >= '0' && next <= '9' || signs.indexOf(next) >= 0) {
+                kept[length++] = next;
             }
         }
-        return kept.toString();
+        return new String(kept, 0, length);
     }
 }

@@ -165,12 +165,18 @@ public sealed interface ValueType<T> {
      * into {@code 1000000.0}.
      */
     private static long whole(String name, String text) {
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException notPlain) {
+            // Only other spellings need patterns and BigDecimal, which would take 5% of an embedded node's start.
+            return wholeInOtherSpelling(name, text);
+        }
+    }
+
+    private static long wholeInOtherSpelling(String name, String text) {
         String digits = text.replaceAll("\\s", "");
         try {
-            // Parse plain numbers without BigDecimal, because loading that class would take 5% of an embedded node's
-            // startup time.
-            return digits.matches("[0-9]{1,18}") ? Long.parseLong(digits)
-                    : digits.matches("-?(0[xX]|#).*") ? Long.decode(digits) : new BigDecimal(digits).longValueExact();
+            return digits.matches("-?(0[xX]|#).*") ? Long.decode(digits) : new BigDecimal(digits).longValueExact();
         } catch (NumberFormatException | ArithmeticException ignored) {
             throw new ConfigurationException(name, text, "must be a whole number");
         }

@@ -39,8 +39,9 @@ final class DeliveredPlaces {
 
     /** Forgets all remembered indexes, and continues after the instance {@code position}. */
     void begin(long position) {
-        ring.replaceAll(former -> List.of());
-        runs = 0;
+        while (first <= last) {
+            forgetFirst();
+        }
         first = position + 1;
         last = position;
     }

@@ -6,7 +6,6 @@ import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Message;
 import io.synod.role.Effects;
-import java.util.Comparator;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +22,8 @@ final class PlaceQuestions {
     private record Question(NodeId from, LogId logId, long instance, Message question) {}
 
     private final Delivery delivery;
-    private final PriorityQueue<Question> waiting = new PriorityQueue<>(Comparator.comparingLong(Question::instance));
+    private final PriorityQueue<Question> waiting =
+            new PriorityQueue<>((one, other) -> Long.compare(one.instance(), other.instance()));
 
     PlaceQuestions(Delivery delivery) {
         this.delivery = delivery;

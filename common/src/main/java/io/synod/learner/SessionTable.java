@@ -33,7 +33,19 @@ import org.jspecify.annotations.Nullable;
 final class SessionTable {
 
     /** The random number that identifies a session before the session has an id. */
-    record Nonce(long high, long low) {}
+    record Nonce(long high, long low) {
+
+        /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Nonce that && high == that.high && low == that.low;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * Long.hashCode(high) + Long.hashCode(low);
+        }
+    }
 
     /** How many values were not delivered, and why. */
     static final class Counters {
@@ -49,13 +61,14 @@ final class SessionTable {
      */
     private static final int OPENINGS_DIVISOR = 8;
 
+    /** The comparators here are lambdas, because those of {@code Comparator.comparing} take longer to link at a start. */
     private static final Comparator<Session> LONGEST_IDLE =
-            Comparator.comparingLong((Session session) -> session.used).thenComparing(session -> session.id);
+            (one, other) -> one.used != other.used ? Long.compare(one.used, other.used) : one.id.compareTo(other.id);
 
     private final LearnerRules rules;
     private final @Nullable SessionUses uses;
-    private static final Comparator<Session> LONGEST_WAITING =
-            Comparator.comparingLong((Session session) -> session.bufferedSince).thenComparing(session -> session.id);
+    private static final Comparator<Session> LONGEST_WAITING = (one, other) -> one.bufferedSince != other.bufferedSince
+            ? Long.compare(one.bufferedSince, other.bufferedSince) : one.id.compareTo(other.id);
 
     private final LinkedHashSet<Nonce> expected = new LinkedHashSet<>();
     private final LinkedHashMap<SessionId, Session> sessions = new LinkedHashMap<>();

@@ -1,5 +1,7 @@
 package io.synod.protocol;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A ballot number, ordered by round, then proposer id, then the proposer's incarnation. Because the incarnation is part
  * of the ballot, a restarted proposer cannot propose another value at a ballot that it used before the restart (rule
@@ -40,5 +42,17 @@ public record Ballot(long round, int proposerId, long incarnation) implements Co
     @Override
     public String toString() {
         return this.equals(NONE) ? "none" : round + "." + proposerId + "." + Long.toHexString(incarnation);
+    }
+
+    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Ballot that && round == that.round && proposerId == that.proposerId
+                && incarnation == that.incarnation;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * (31 * Long.hashCode(round) + proposerId) + Long.hashCode(incarnation);
     }
 }

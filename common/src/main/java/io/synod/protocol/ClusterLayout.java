@@ -2,7 +2,9 @@ package io.synod.protocol;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says which roles a cluster has and which node hosts each role. The nodes are either separate services with one role
@@ -115,5 +117,18 @@ public record ClusterLayout(Ids acceptorIds, Ids proposerIds, Ids learnerIds, bo
             case REPLICA -> replicas ? acceptors() : 0;
             case CLIENT -> 0;
         };
+    }
+
+    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ClusterLayout that && acceptorIds.equals(that.acceptorIds)
+                && proposerIds.equals(that.proposerIds) && learnerIds.equals(that.learnerIds)
+                && replicas == that.replicas;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(acceptorIds, proposerIds, learnerIds, replicas);
     }
 }

@@ -1,6 +1,7 @@
 package io.synod.protocol;
 
 import java.util.Collection;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The set of ids of the nodes that play one role. Ids range from 0 to {@link #MAX}, and the set may have gaps.
@@ -56,5 +57,16 @@ public record Ids(long low, long high) {
     /** Returns the highest id plus one, or 0 if the set is empty. */
     public int end() {
         return high == 0 ? Long.SIZE - Long.numberOfLeadingZeros(low) : 2 * Long.SIZE - Long.numberOfLeadingZeros(high);
+    }
+
+    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Ids that && low == that.low && high == that.high;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(low) + Long.hashCode(high);
     }
 }

@@ -1,6 +1,7 @@
 package io.synod.protocol;
 
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies a log for as long as the log exists. The id is a hash of the membership that the log was formed with.
@@ -31,5 +32,16 @@ public record LogId(long value) {
     @Override
     public String toString() {
         return isKnown() ? HexFormat.of().toHexDigits(value) : UNKNOWN_TEXT;
+    }
+
+    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof LogId that && value == that.value;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(value);
     }
 }

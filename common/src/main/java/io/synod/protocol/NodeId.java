@@ -2,6 +2,7 @@ package io.synod.protocol;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies the sender or the receiver of a datagram. A configured node is identified by its type and id, and has 0 in
@@ -55,5 +56,16 @@ public record NodeId(NodeType type, int id, long incarnation) {
         return type == NodeType.CLIENT
                 ? "client-" + Long.toHexString(incarnation)
                 : type.label() + "-" + id;
+    }
+
+    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof NodeId that && type == that.type && id == that.id && incarnation == that.incarnation;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * (31 * type.hashCode() + id) + Long.hashCode(incarnation);
     }
 }

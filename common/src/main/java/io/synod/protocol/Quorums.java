@@ -1,5 +1,8 @@
 package io.synod.protocol;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The sizes of the quorums over {@code acceptors} acceptors. Every phase-1 quorum intersects every phase-2 quorum,
  * which is all that safety requires (Howard, Malkhi, Spiegelman: Flexible Paxos, 2016).
@@ -37,5 +40,17 @@ public record Quorums(int acceptors, int phase1, int phase2) {
     public static Quorums majority(int acceptors) {
         int majority = acceptors / 2 + 1;
         return new Quorums(acceptors, majority, majority);
+    }
+
+    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Quorums that && acceptors == that.acceptors && phase1 == that.phase1
+                && phase2 == that.phase2;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(acceptors, phase1, phase2);
     }
 }

@@ -1,5 +1,7 @@
 package io.synod.protocol;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Names a client's session by the place in the log where it was opened.
  *
@@ -22,5 +24,11 @@ public record SessionId(long instance, int ordinal) implements Comparable<Sessio
     @Override
     public String toString() {
         return instance + "/" + ordinal;
+    }
+
+    /** This method is written out, because linking a generated one slows a node's start. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof SessionId that && instance == that.instance && ordinal == that.ordinal;
     }
 }

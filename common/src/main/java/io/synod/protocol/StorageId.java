@@ -1,5 +1,7 @@
 package io.synod.protocol;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Identifies the store of an acceptor or a learner. The id is drawn when the store is created, and is valid until the
  * store loses its contents. An in-memory store is created anew each time its process starts. A store that has lost its
@@ -22,5 +24,16 @@ public record StorageId(long generation, long random) {
     @Override
     public String toString() {
         return isKnown() ? generation + ":" + Long.toHexString(random) : "unknown";
+    }
+
+    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof StorageId that && generation == that.generation && random == that.random;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(generation) + Long.hashCode(random);
     }
 }

@@ -41,10 +41,6 @@ public record PeerAddress(String host, int port) {
     /** Returns the address if the host is a numeric IP address, which needs no resolver; null if the host is a name. */
     @Nullable
     InetSocketAddress literal() {
-        boolean numeric = host.contains(":") || host.chars().allMatch(c -> c == '.' || (c >= '0' && c <= '9'));
-        if (!numeric) {
-            return null;
-        }
         try {
             return new InetSocketAddress(IpLiterals.parse(host), port);
         } catch (IllegalArgumentException ignored) {

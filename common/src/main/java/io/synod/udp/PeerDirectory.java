@@ -64,8 +64,6 @@ public final class PeerDirectory implements AutoCloseable {
         }
     }
 
-    private static final Comparator<NodeId> BY_TYPE_AND_ID =
-            Comparator.comparing(NodeId::type).thenComparingInt(NodeId::id);
     /** How often a name is looked up while it is unresolved or its peer is silent. */
     public static final long RESOLVE_INTERVAL_NANOS = 1_000_000_000L;
 
@@ -221,7 +219,8 @@ public final class PeerDirectory implements AutoCloseable {
     }
 
     private static List<Peer> sorted(Stream<Entry> some) {
-        return some.map(PeerDirectory::describe).sorted(Comparator.comparing(Peer::node, BY_TYPE_AND_ID)).toList();
+        Comparator<NodeId> byTypeAndId = Comparator.comparing(NodeId::type).thenComparingInt(NodeId::id);
+        return some.map(PeerDirectory::describe).sorted(Comparator.comparing(Peer::node, byTypeAndId)).toList();
     }
 
     private static Peer describe(Entry entry) {

@@ -1,6 +1,8 @@
 package io.synod.protocol.membership;
 
 import io.synod.protocol.StorageId;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One acceptor, proposer or learner of a membership.
@@ -22,5 +24,17 @@ public record Member(int id, StorageId storageId, String address, String http) {
 
     public Member withStorageId(StorageId newStorageId) {
         return new Member(id, newStorageId, address, http);
+    }
+
+    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Member that && id == that.id && storageId.equals(that.storageId)
+                && address.equals(that.address) && http.equals(that.http);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(id, storageId, address, http);
     }
 }

@@ -11,7 +11,9 @@ import io.synod.protocol.StorageId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members of the cluster and the sizes of their quorums. Membership 0 is a node's own configuration, and no
@@ -189,5 +191,19 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
                     ^ Long.rotateLeft(Mixing.mix(id.random()), 17));
         }
         return new LogId(hash == 0 ? 1 : hash);
+    }
+
+    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Membership that && number == that.number && level == that.level
+                && replicas == that.replicas && quorums.equals(that.quorums) && trimQuorum == that.trimQuorum
+                && acceptors.equals(that.acceptors) && proposers.equals(that.proposers)
+                && learners.equals(that.learners);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(number, level, replicas, quorums, trimQuorum, acceptors, proposers, learners);
     }
 }

@@ -9,6 +9,7 @@ import io.synod.protocol.StorageId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -196,5 +197,18 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
      */
     public boolean isContinuedBy(Memberships other) {
         return logId.isKnown() && logId.equals(other.continues);
+    }
+
+    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Memberships that && logId.equals(that.logId) && continues.equals(that.continues)
+                && newest.equals(that.newest) && start == that.start && Objects.equals(previous, that.previous)
+                && previousStart == that.previousStart;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(logId, continues, newest, start, previous, previousStart);
     }
 }

@@ -16,6 +16,7 @@ import io.synod.protocol.seal.SealKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -82,6 +83,17 @@ class SingleNodeTests {
         try (Synod synod = EmbeddedSynod.open(directory)) {
             assertThat(Counter.at(synod).read().sum()).isEqualTo(1);
         }
+    }
+
+    @Test
+    void aNodeWithoutAPortLeavesTheCacheTimesOfNamesAlone() {
+        String failedLookups = "networkaddress.cache.negative.ttl";
+        // This is the JDK's default, which a member of an earlier test may have lowered.
+        Security.setProperty(failedLookups, "10");
+
+        EmbeddedSynod.inMemory().close();
+
+        assertThat(Security.getProperty(failedLookups)).isEqualTo("10");
     }
 
     @Test

@@ -35,6 +35,7 @@ import io.synod.runtime.StorageEngine;
 import io.synod.runtime.StoreUnusableException;
 import io.synod.runtime.Threads;
 import io.synod.runtime.Transport;
+import io.synod.udp.IpLiterals;
 import io.synod.udp.NameResolver;
 import io.synod.udp.PeerDirectory;
 import io.synod.udp.UdpBindException;
@@ -155,7 +156,9 @@ public final class ServerNode implements AutoCloseable {
      * @param calls how the node calls other learners
      */
     public static ServerNode start(NodeDescription description, Placement placement, ServiceCalls calls) {
-        UdpTransport transport = new UdpTransport(new UdpEndpoint(description.udp()), peers(description));
+        // The system's resolver changes the JVM's cache times for names. A node without sockets needs no resolver.
+        PeerDirectory peers = placement.hasSockets() ? peers(description) : peers(description, IpLiterals::parse);
+        UdpTransport transport = new UdpTransport(new UdpEndpoint(description.udp()), peers);
         ServerNode node = null;
         boolean started = false;
         try {
@@ -209,7 +212,11 @@ public final class ServerNode implements AutoCloseable {
 
     /** Returns the directory in which a node looks up its peers' addresses. It logs peers that go missing or move. */
     public static PeerDirectory peers(NodeDescription description) {
-        return new PeerDirectory(description.cluster().addresses(), NameResolver.system(), (peer, before) -> {
+        return peers(description, NameResolver.system());
+    }
+
+    private static PeerDirectory peers(NodeDescription description, NameResolver resolver) {
+        return new PeerDirectory(description.cluster().addresses(), resolver, (peer, before) -> {
             if (peer.address() == null) {
                 log.warn("{} is missing: {}", peer.node(), peer.problem());
             } else if (before != null) {
@@ -307,8 +314,12 @@ public final class ServerNode implements AutoCloseable {
     }
 
     private <P extends RolePart> P part(Class<P> type) {
-        return parts.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow(
-                () -> new IllegalStateException(core.identity().nodeId() + " has no " + type.getSimpleName()));
+        for (RolePart part : parts) {
+            if (type.isInstance(part)) {
+                return type.cast(part);
+            }
+        }
+        throw new IllegalStateException(core.identity().nodeId() + " has no " + type.getSimpleName());
     }
 
     /** Where the node is, and so where clients of this process that reach a replica in memory must be. */

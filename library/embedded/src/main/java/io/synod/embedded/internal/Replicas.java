@@ -38,6 +38,15 @@ public final class Replicas {
      * @throws UncheckedIOException if the HTTP port cannot be opened; and what {@link ServerNode#start} throws
      */
     public static Synod start(ReplicaSettings settings, @Nullable SSLContext tls) {
+        Preloading preloading = Preloading.begin();
+        try {
+            return startReplica(settings, tls);
+        } finally {
+            preloading.end();
+        }
+    }
+
+    private static Synod startReplica(ReplicaSettings settings, @Nullable SSLContext tls) {
         NodeDescription description = settings.describe();
         ClientSettings client = clientSettings(description);
         Placement placement = new Placement(new InProcessHost(), settings.members() != null);

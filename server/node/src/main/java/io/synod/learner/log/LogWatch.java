@@ -3,7 +3,6 @@ package io.synod.learner.log;
 import io.synod.learner.storage.RecordDamagedException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -40,7 +39,7 @@ public final class LogWatch implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     /** The idle followers of all values, ordered by the instance that they wait for. The lock guards this queue. */
     private final PriorityQueue<Follower> waiting =
-            new PriorityQueue<>(Comparator.comparingLong((Follower follower) -> follower.wanted));
+            new PriorityQueue<>((one, other) -> Long.compare(one.wanted, other.wanted));
     /** The followers that want only one session's values. The lock guards this map. */
     private final Map<SessionId, Set<Follower>> bySession = new HashMap<>();
     /** The thread starts with the first follower, because many embedded nodes never have one. */

@@ -1,0 +1,66 @@
+package io.synod.embedded.internal;
+
+import io.synod.Synod;
+import io.synod.client.Client;
+import io.synod.learner.Learner;
+import io.synod.runtime.Node;
+import io.synod.runtime.Threads;
+import java.lang.reflect.Field;
+import java.security.SecureRandom;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Loads classes on a second thread while the first replica of this JVM starts, because that start mostly waits for classes.
+ * The thread runs no static initializer of Synod's protocol classes, so it cannot deadlock with the starting thread over one.
+ */
+final class Preloading implements Runnable {
+
+    private static final AtomicBoolean BEGUN = new AtomicBoolean();
+
+    private final Thread thread = new Thread(this, "synod-preloading");
+    private final Set<Class<?>> loaded = new HashSet<>();
+    private volatile boolean ended;
+
+    private Preloading() {}
+
+    /** Begins to load classes, unless an earlier start has done so. */
+    static Preloading begin() {
+        Preloading preloading = new Preloading();
+        if (!BEGUN.getAndSet(true)) {
+            preloading.thread.setDaemon(true);
+            preloading.thread.start();
+        }
+        return preloading;
+    }
+
+    @Override
+    public void run() {
+        try {
+            // The first random number loads the JDK's security providers.
+            new SecureRandom().nextBytes(new byte[1]);
+            loadWithFields(Node.class);
+            loadWithFields(Learner.class);
+            loadWithFields(Client.class);
+            loadWithFields(Synod.class);
+        } catch (RuntimeException | LinkageError e) {
+            // If the replica needs what has failed here, it meets the same failure and reports it.
+        }
+    }
+
+    /** Asking for the fields of a class makes the JVM verify the class, and load the types of its fields. */
+    private void loadWithFields(Class<?> type) {
+        if (!ended && type.getName().startsWith("io.synod.") && loaded.add(type)) {
+            for (Field field : type.getDeclaredFields()) {
+                loadWithFields(field.getType());
+            }
+        }
+    }
+
+    /** Leaves the remaining classes to their first use, and {@linkplain Threads#awaitEnd waits} for the thread to end. */
+    void end() {
+        ended = true;
+        Threads.awaitEnd(thread);
+    }
+}
