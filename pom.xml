@@ -92,6 +92,8 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- A bill of materials that an earlier release left among the classes may name other libraries than this build packs. -->
     <synod.jar.excludes>META-INF/sbom/**</synod.jar.excludes>
+    <!-- Whether the linters get a JVM of their own even where Maven runs on the JDK 25. -->
+    <synod.lint.fork>false</synod.lint.fork>
     <!-- The highest tier of a javac that Maven starts for the linters: 1 is C1, 4 is C2. -->
     <synod.lint.tier>1</synod.lint.tier>
     <!-- Profiles turn these steps on and off by their phase. Maven does not even fetch the plugin of a step in no phase. -->
@@ -259,6 +261,7 @@
                 </compileSourceRoots>
                 <outputDirectory>${project.build.directory}/linted-classes</outputDirectory>
                 <proc>none</proc>
+                <fork>${synod.lint.fork}</fork>
                 <showWarnings>true</showWarnings>
                 <failOnWarning>true</failOnWarning>
                 <annotationProcessorPaths combine.self="override">

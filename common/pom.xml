@@ -18,6 +18,7 @@
     <maven.compiler.release>21</maven.compiler.release>
     <synod.lint.unnamed>OFF</synod.lint.unnamed>
     <!-- All other modules wait for this one, so a core is free for C2 and for a second JVM of tests. -->
+    <synod.lint.fork>true</synod.lint.fork>
     <synod.lint.tier>4</synod.lint.tier>
     <synod.test.forks>2</synod.test.forks>
   </properties>

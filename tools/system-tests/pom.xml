@@ -19,6 +19,7 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <kubernetes-model.version>7.4.0</kubernetes-model.version>
     <!-- No other module is built beside this one, so a core is free for C2 and for a second JVM of unit tests. -->
+    <synod.lint.fork>true</synod.lint.fork>
     <synod.lint.tier>4</synod.lint.tier>
     <synod.test.forks>2</synod.test.forks>
     <!-- Whether the images compile the sources once more, as for users, or take the archive of this build. -->
