@@ -228,8 +228,9 @@ public class Acceptor implements Role {
     }
 
     /**
-     * Returns the first instance in which this acceptor's store votes; 1 if that is not known. Only the newest two
-     * memberships are considered.
+     * Returns the instance from which this acceptor is known to vote with its present store. That is the start of the
+     * previous membership if it names the store, and otherwise the start of the newest membership. Returns 1 if the
+     * members have never changed.
      */
     private long firstInstance(Memberships known) {
         Membership previous = known.previous();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param leaseNanos how long a learner stays registered unless it renews its registration
  * @param clientsMax how many clients may be registered at a time; configured learners are not counted
  * @param datagramBytesMax the size of the largest datagram, header included; each page of a promise is cut to this size
- * @param promisePagesMax the most pages that are sent in answer to one prepare
+ * @param promisePagesMax the maximum number of pages that are sent in answer to one prepare
  * @param resendInstancesMax how many instances one resend request covers, at most
  * @param replyBytesMax the byte limit of the answer to one prepare or resend request; the message that crosses this
  *     limit is still sent whole

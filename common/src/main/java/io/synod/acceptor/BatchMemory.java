@@ -18,8 +18,8 @@ final class BatchMemory {
     private static final int READ_BYTES = 64 << 10;
 
     /**
-     * The most bytes that are read in one round of the event loop. A slow disk reads this much in about 20 ms, which is
-     * well below the leader timeout of 300 ms.
+     * The maximum number of bytes that are read in one round of the event loop. A slow disk reads this much in about 20
+     * ms, which is well below the leader timeout of 300 ms.
      */
     private static final long ROUND_BYTES_MAX = 2 << 20;
 

@@ -8,8 +8,8 @@ import java.util.random.RandomGenerator;
 final class BlockSender {
 
     /**
-     * The most bytes that are resent at one timeout. The remaining blocks are resent at a later timeout, or when the
-     * resent blocks have been decided.
+     * The maximum number of bytes that are resent at one timeout. The remaining blocks are resent at a later timeout,
+     * or when the resent blocks have been decided.
      */
     private static final long RESEND_BURST_BYTES = 256 << 10;
 

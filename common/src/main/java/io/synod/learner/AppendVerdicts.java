@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class AppendVerdicts {
 
     /**
-     * The most verdicts that are remembered. This limit is high enough, because a client has at most 4,096 unanswered
-     * questions, and asks for a verdict within a round trip of the delivery.
+     * The maximum number of verdicts that are remembered. This limit is high enough, because a client has at most 4,096
+     * unanswered questions, and asks for a verdict within a round trip of the delivery.
      */
     private static final int VERDICTS_MAX = 1 << 15;
 

@@ -199,10 +199,10 @@ class LearnerRules {
     }
 
     /**
-     * Returns how many values of a successful append are delivered. All values are delivered, however small the
-     * session's window is, because the whole append takes only one number in its session (rule T2).
+     * Returns {@code values}, because a successful append delivers all its values. The whole append uses one value
+     * number of its session, so the session's window does not limit the append (rule T2).
      *
-     * @param window the session's window: how many value numbers it may have outstanding
+     * @param window the largest window that a session may have; only a test that breaks this rule uses it
      */
     int valuesDelivered(int values, int window) {
         return values;

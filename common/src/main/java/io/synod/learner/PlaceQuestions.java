@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlaceQuestions {
 
-    /** The most questions that may wait. Further questions are dropped, and their clients ask again. */
+    /** The maximum number of questions that may wait. Further questions are dropped, and their clients ask again. */
     private static final int WAITING_MAX = 4_096;
 
     private record Question(NodeId from, LogId logId, long instance, Message question) {}

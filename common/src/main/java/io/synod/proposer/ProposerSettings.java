@@ -77,10 +77,11 @@ public record ProposerSettings(
      * How large a batch may be.
      *
      * @param valueBytesMax the size of the largest value, in bytes; a larger value is refused
-     * @param batchBytesMax the most bytes in a batch of several values, chosen so that the accept fits a datagram.
-     *     Links allow {@linkplain io.synod.role.Links#batchBytes larger batches}. A value above this limit gets a batch
-     *     of its own
-     * @param valuesMax the most values in an instance, 1 or more; an entry without values counts as one value
+     * @param batchBytesMax the maximum number of bytes in a batch of several values, chosen so that the accept fits a
+     *     datagram. Links allow {@linkplain io.synod.role.Links#batchBytes larger batches}. A value above this limit
+     *     gets a batch of its own
+     * @param valuesMax the maximum number of values in an instance, 1 or more; an entry without values counts as one
+     *     value
      * @param intervalNanosPerClient how much each client after the first 16 adds to the minimum interval between
      *     batches. Only a batch that is not full waits for that interval; with 0, no batch waits for the values of
      *     other clients
@@ -118,13 +119,15 @@ public record ProposerSettings(
     /**
      * The limits on the proposals in flight.
      *
-     * @param instancesMax the most undecided instances, {@link Memberships#ALPHA} at most (rule M2)
+     * @param instancesMax the maximum number of undecided instances. It must not exceed {@link Memberships#ALPHA}
+     *     (rule M2)
      * @param partialInstancesMax once this many instances are undecided, a batch that is not full waits for more
      *     values. So batches grow under load, while an idle proposer sends a value at once
      * @param bytesMin the smallest size to which lost messages can shrink the window, in bytes
-     * @param bytesMax the most bytes in undecided instances; a single batch may exceed this limit
-     * @param stragglersMax the most decided instances that are kept because an acceptor has not accepted them
-     * @param stragglerBytesMax the most bytes in those kept instances
+     * @param bytesMax the maximum total size of the undecided instances; a single batch may exceed this limit
+     * @param stragglersMax the maximum number of stragglers. A straggler is a decided instance that is kept because an
+     *     acceptor has not accepted it yet
+     * @param stragglerBytesMax the maximum total size of the stragglers
      */
     public record Window(
             int instancesMax,
@@ -166,10 +169,10 @@ public record ProposerSettings(
     /**
      * The limits on the entries that wait to be proposed.
      *
-     * @param entriesMax the most entries
-     * @param bytesMax the most bytes of entries
-     * @param sessionsMax the most sessions whose queued values the leader remembers; the leader skips a remembered
-     *     value when a client sends it again
+     * @param entriesMax the maximum number of entries
+     * @param bytesMax the maximum number of bytes of entries
+     * @param sessionsMax the maximum number of sessions whose queued values the leader remembers; the leader skips a
+     *     remembered value when a client sends it again
      */
     public record Queue(int entriesMax, int bytesMax, int sessionsMax) {
 

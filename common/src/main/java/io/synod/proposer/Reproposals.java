@@ -28,7 +28,7 @@ final class Reproposals {
 
     static final int INSTANCES_MAX = 64;
 
-    /** The most instances that are proposed again for one request of a learner. */
+    /** The maximum number of instances that are proposed again for one request of a learner. */
     static final int REQUEST_INSTANCES_MAX = 1_024;
 
     private static final int BYTES_MAX = 4 << 20;

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
  */
 final class Retransmission {
 
-    /** The most times that the accept of a decided instance is repeated to an acceptor that does not answer. */
+    /**
+     * The maximum number of times that the accept of a decided instance is repeated to an acceptor that does not
+     * answer.
+     */
     static final int STRAGGLER_REPEATS_MAX = 4;
 
     private static final int RESEND_INSTANCES_MAX = 64;

@@ -13,7 +13,7 @@ final class SlotRing {
     private long base = 1;
     private long next = 1;
 
-    /** @param instancesMax the most instances that the ring holds at a time */
+    /** @param instancesMax the maximum number of instances that the ring holds at a time */
     SlotRing(int instancesMax, int acceptors) {
         this.ring = new Slot[Integer.highestOneBit(instancesMax) * 2];
         this.mask = ring.length - 1;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Submissions {
 
-    /** The most bytes of queued entries that are forwarded to the next leader. */
+    /** The maximum number of bytes of queued entries that are forwarded to the next leader. */
     private static final int LEFTOVER_BYTES_MAX = 1 << 20;
 
     private ProposerSettings settings;

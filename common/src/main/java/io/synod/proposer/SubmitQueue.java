@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class SubmitQueue {
 
     /**
-     * The most bytes of entries in a batch that must also hold a timestamp. The limit also leaves room for one block
-     * header, as a safety margin in case a block of values is cut to size without counting its header.
+     * The maximum number of bytes of entries in a batch that must also hold a timestamp. The limit also leaves room for
+     * one block header, as a safety margin in case a block of values is cut to size without counting its header.
      */
     private static final int STAMPED_BYTES_MAX =
             ProtocolLimits.BATCH_BYTES_MAX - LogEntry.Timestamp.BYTES - EntryWriter.VALUES_OVERHEAD_BYTES;

@@ -28,9 +28,9 @@ public final class ProtocolLimits {
     public static final int MESSAGE_BYTES_MAX = VALUE_BYTES_MAX + 4_096;
 
     /**
-     * The most bytes of entries that a submit or a batch may hold. Nodes pass the entries on in other messages:
-     * Forward, Accept, Accepted and PromisePage. The limit leaves room for the other fields of those messages, so that
-     * none of them exceeds {@link #MESSAGE_BYTES_MAX}.
+     * The maximum number of bytes of entries that a submit or a batch may hold. Nodes pass the entries on in other
+     * messages: Forward, Accept, Accepted and PromisePage. The limit leaves room for the other fields of those
+     * messages, so that none of them exceeds {@link #MESSAGE_BYTES_MAX}.
      */
     public static final int BATCH_BYTES_MAX = MESSAGE_BYTES_MAX - 2_048;
 
@@ -49,7 +49,7 @@ public final class ProtocolLimits {
     /** Learners record the rolling hash of the delivered log at each instance that is a multiple of this number. */
     public static final int HASH_INTERVAL_INSTANCES = 1_024;
 
-    /** The most rolling hashes that one report of a learner may carry. */
+    /** The maximum number of rolling hashes that one report of a learner may carry. */
     public static final int HASHES_MAX = 64;
 
     /** The highest instance that a decoder accepts, so that adding a window size to an instance cannot overflow. */

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Quorums(int acceptors, int phase1, int phase2) {
 
-    /** The most acceptors that a cluster may have, because sets of acceptors are kept as the bits of an {@code int}. */
+    /**
+     * The maximum number of acceptors that a cluster may have, because sets of acceptors are kept as the bits of an
+     * {@code int}.
+     */
     public static final int ACCEPTORS_MAX = 31;
 
     public Quorums {

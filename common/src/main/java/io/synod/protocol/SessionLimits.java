@@ -6,7 +6,7 @@ package io.synod.protocol;
  *
  * @param sessionsMax how many sessions the table holds; when it is full, the session that has been idle for longest is
  *     dropped
- * @param windowMax the most values a session may have outstanding
+ * @param windowMax the maximum number of values a session may have outstanding
  * @param expiryInstances how many instances a session or a key may stay unused before it expires
  * @param keysMax how many idempotency keys are remembered; at the limit, the key that has been unused for longest is
  *     forgotten
@@ -33,14 +33,15 @@ public record SessionLimits(int sessionsMax, int windowMax, long expiryInstances
     public static final SessionLimits FLOOR = new SessionLimits(SESSIONS_FLOOR, 16_384, 100_000, KEYS_FLOOR);
 
     /**
-     * The most bytes of one session's values that a learner buffers while it waits for the session's earlier values to
-     * be decided. The size of a value includes its length field. The limit is part of the log's format, because every
-     * learner must drop the same values when the buffer is full. A client never has this many bytes in flight.
+     * The maximum number of bytes of one session's values that a learner buffers while it waits for the session's
+     * earlier values to be decided. The size of a value includes its length field. The limit is part of the log's
+     * format, because every learner must drop the same values when the buffer is full. A client never has this many
+     * bytes in flight.
      */
     public static final int BUFFERED_BYTES_MAX = 32 << 20;
 
     /**
-     * The most bytes of out-of-order values that a learner buffers for all sessions together, including
+     * The maximum number of bytes of out-of-order values that a learner buffers for all sessions together, including
      * {@link #BUFFERED_OVERHEAD_BYTES}. Above this limit, the learner ends the session that has waited longest for a
      * missing value. A lost message should not cause that, so the limit has room for everything that clients submit
      * until the message is retransmitted.

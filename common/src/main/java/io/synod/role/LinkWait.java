@@ -12,8 +12,8 @@ public final class LinkWait {
     private static final long WAIT_NANOS_MIN = 50_000_000;
 
     /**
-     * The most time that is added to the wait to allow for a transfer. This is half the usual deadline of a submitted
-     * value, so that there is still time to repeat the message.
+     * The longest time that is added to the wait to allow for a transfer. This is half the usual deadline of a
+     * submitted value, so that there is still time to repeat the message.
      */
     private static final long TRAVEL_NANOS_MAX = 5_000_000_000L;
 

@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record OwnSessions(List<SessionId> sessions) implements AcceptorMessage {
 
-    /** The most sessions that a client names. This many sessions fit into the smallest datagram. */
+    /** The maximum number of sessions that a client names. This many sessions fit into the smallest datagram. */
     public static final int SESSIONS_MAX = 32;
 
     public OwnSessions {

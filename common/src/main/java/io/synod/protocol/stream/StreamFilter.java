@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record StreamFilter(List<StreamFilter.Pattern> patterns) {
 
-    /** The most streams and prefixes that a reader may name. */
+    /** The maximum number of streams and prefixes that a reader may name. */
     public static final int PATTERNS_MAX = 16;
 
     /** The name of one stream, or a prefix of the names of several streams. */

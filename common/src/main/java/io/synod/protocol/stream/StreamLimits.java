@@ -12,7 +12,7 @@ public final class StreamLimits {
 
     public static final int STREAMS_A_VALUE_MAX = 8;
 
-    /** The most bytes of UTF-8 that the names and texts of one value's headers may have together. */
+    /** The maximum number of bytes of UTF-8 that the names and texts of one value's headers may have together. */
     public static final int HEADER_BYTES_MAX = 4_096;
 
     public static final int VALUES_AN_APPEND_MAX = 1_000;
