@@ -33,8 +33,10 @@ final class EmbeddedBenchmark extends TestbedBenchmark {
 
     private static final int MEMBERS = 3;
     private static final int FIRST_PORT = 11_000;
-    private static final int STARTS = 5;
-    private static final List<String> SYSTEMS = List.of("Synod", "JGroups");
+    private static final int PORTS_APART = 100;
+    private static final int STARTS = 11;
+    /** The first run of each load warms up this many times as long as the later runs. */
+    private static final int FIRST_WARMUPS = 12;
 
     /** How a member answers a get. */
     enum Gets {
@@ -59,11 +61,14 @@ final class EmbeddedBenchmark extends TestbedBenchmark {
     private List<Gets> gets = List.of();
 
     @Option(names = "--turns", paramLabel = "N",
-            description = "How often each system is started and measured; 0 for the single node alone. Default: ${DEFAULT-VALUE}.")
-    private int turns = 3;
+            description = "How often each system is measured at each load; 0 for the single node alone. Default: ${DEFAULT-VALUE}.")
+    private int turns = 9;
 
     @Mixin
-    private Timing timing = Timing.seconds(5, 4);
+    private Timing timing = Timing.seconds(1, 2);
+
+    /** Numbers the loads, so that the answer to each load can be found in a member's output. */
+    private int loads;
 
     @Override
     protected void check() {
@@ -78,14 +83,13 @@ final class EmbeddedBenchmark extends TestbedBenchmark {
         measureStarts(testbed, "inMemory()", start -> List.of());
         measureStarts(testbed, "open, new", start -> List.of(testbed.directory().resolve("single-" + start)));
         measureStarts(testbed, "open, again", start -> List.of(testbed.directory().resolve("single-" + start)));
+        if (turns == 0) {
+            return;
+        }
         System.out.println();
         try (Results results = new Results("storage | gets | callers", "operations/s", "Synod", "JGroups-raft")) {
-            for (int turn = 0; turn < turns; turn++) {
-                for (ClusterBenchmark.Storage storage : storages) {
-                    for (int column = 0; column < SYSTEMS.size(); column++) {
-                        measureMembers(testbed.directory(), storage, results, column);
-                    }
-                }
+            for (ClusterBenchmark.Storage storage : storages) {
+                measureMembers(testbed.directory(), storage, results);
             }
         }
     }
@@ -102,32 +106,44 @@ final class EmbeddedBenchmark extends TestbedBenchmark {
                 Results.median(starts, start -> Long.parseLong(start[1])));
     }
 
-    private void measureMembers(Path parent, ClusterBenchmark.Storage storage, Results results, int column)
+    /** Both clusters stay up and take turns at each load, because the speed of a machine and its disk drifts within a minute. */
+    private void measureMembers(Path parent, ClusterBenchmark.Storage storage, Results results)
             throws IOException, InterruptedException {
         try (Testbed testbed = new Testbed(parent)) {
-            List<Child> members = new ArrayList<>();
-            for (int id = 0; id < MEMBERS; id++) {
-                members.add(testbed.start(PeerSystem.JVM, PeerSystem.PACKAGE + SYSTEMS.get(column) + "Member",
-                        List.of(id, FIRST_PORT, storage,
-                                Files.createDirectories(testbed.directory().resolve("" + id)))));
-                members.getLast().awaitText("ready\n");
-            }
-            // Members begin with code that is not compiled yet.
-            load(members, 0, Point.of(10), new Timing(timing.warmup().times(4), timing.duration()), gets.getFirst());
-            int number = 0;
-            for (Gets kind : gets) {
-                for (Point point : points) {
-                    number++;
-                    results.add(storage + " | " + kind + " | " + point.outstanding(), column,
-                            load(members, number, point, timing, kind));
+            List<Child> synod = startWarm(testbed, "Synod", FIRST_PORT, storage);
+            List<Child> jgroups = startWarm(testbed, "JGroups", FIRST_PORT + PORTS_APART, storage);
+            for (int turn = 0; turn < turns; turn++) {
+                for (Gets kind : gets) {
+                    for (Point point : points) {
+                        results.turn(storage + " | " + kind + " | " + point.outstanding(),
+                                () -> load(synod, point, timing, kind), () -> load(jgroups, point, timing, kind));
+                    }
                 }
             }
         }
     }
 
-    /** Tells all members a load, which only the leader runs, and returns its figure. */
-    private static Figure load(List<Child> members, int number, Point point, Timing times, Gets kind)
+    /** Starts the members of a system, and runs every load once, so that their JVMs have compiled the code of all loads. */
+    private List<Child> startWarm(Testbed testbed, String system, int port, ClusterBenchmark.Storage storage)
             throws IOException, InterruptedException {
+        List<Child> members = new ArrayList<>();
+        for (int id = 0; id < MEMBERS; id++) {
+            members.add(testbed.start(PeerSystem.JVM, PeerSystem.PACKAGE + system + "Member",
+                    List.of(id, port, storage, Files.createDirectories(testbed.directory().resolve(system + id)))));
+            members.getLast().awaitText("ready\n");
+        }
+        for (Gets kind : gets) {
+            for (Point point : points) {
+                load(members, point, new Timing(timing.warmup().times(FIRST_WARMUPS), timing.duration()), kind);
+            }
+        }
+        return members;
+    }
+
+    /** Tells all members a load, which only the leader runs, and returns its figure. */
+    private Figure load(List<Child> members, Point point, Timing times, Gets kind)
+            throws IOException, InterruptedException {
+        int number = loads++;
         for (Child member : members) {
             member.tell(number + " " + point.outstanding() + " " + point.valueBytes() + " " + times.warmup().millis()
                     + " " + times.duration().millis() + " " + kind);
