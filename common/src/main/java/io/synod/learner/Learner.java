@@ -437,7 +437,7 @@ public final class Learner implements Role {
                     if (acceptors.isOfLog(from.id())) {
                         trim.onTrimPoint(beacon.trimPoint(), delivered());
                         if (beacon.nearlyFull()) {
-                            trim.onNearlyFull(beacon.trimPoint(), delivered(), nowNanos);
+                            trim.onNearlyFull(beacon.trimPoint(), beacon.highestAccepted(), delivered(), nowNanos);
                         }
                     }
                 }

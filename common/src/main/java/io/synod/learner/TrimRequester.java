@@ -174,16 +174,23 @@ final class TrimRequester {
      * request. The request normally spares the newest instances. If all older instances are already trimmed, the
      * request includes the newest instances too. Without this exception the acceptor would fill up and accept nothing.
      * Then nothing more would be delivered, and no further trim would be requested.
+     *
+     * <p>The exception ends at the highest instance that the acceptor has accepted. Trimming later instances would free
+     * no room there, and clients may still have to fetch those instances from the other acceptors.
      */
-    void onNearlyFull(long trimPoint, long delivered, long nowNanos) {
+    void onNearlyFull(long trimPoint, long highestAccepted, long delivered, long nowNanos) {
         if (!settings.trim().allowed() || nowNanos < nextNearlyFullNanos) {
             return;
         }
-        nextNearlyFullNanos = nowNanos + NEARLY_FULL_NANOS;
         long wanted = Math.max(target, beforeSlack(delivered));
         if (wanted <= trimPoint) {
-            wanted = delivered;
+            wanted = Math.min(delivered, highestAccepted);
         }
+        if (wanted <= trimPoint) {
+            // Nothing can be freed at this acceptor, so its beacon must not delay a request for another acceptor.
+            return;
+        }
+        nextNearlyFullNanos = nowNanos + NEARLY_FULL_NANOS;
         countFrom(delivered);
         ask(wanted, nowNanos);
     }

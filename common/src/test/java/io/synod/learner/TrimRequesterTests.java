@@ -61,9 +61,10 @@ class TrimRequesterTests {
                 .containsExactly(trim(384), trim(896));
     }
 
+    /** Sends the beacon of an acceptor that has accepted up to instance 300. */
     private static void beacon(LearnerHarness harness, long trimPoint, boolean nearlyFull) {
         harness.say(1, new AcceptorBeacon(LearnerHarness.STORE, LearnerHarness.LOG, AcceptorBeacon.Status.VOTING,
-                Ballot.NONE, Ballot.NONE, Long.MAX_VALUE, trimPoint, 0, 0, 0, nearlyFull)).pass(MILLIS);
+                Ballot.NONE, Ballot.NONE, Long.MAX_VALUE, trimPoint, 0, 300, 0, nearlyFull)).pass(MILLIS);
     }
 
     /** An acceptor that fills up before the distance is reached would accept nothing, and the distance never be reached. */
@@ -80,6 +81,24 @@ class TrimRequesterTests {
         harness.pass(1_100 * MILLIS).forget();
         beacon(harness, 192, true);
         assertThat(harness.sentToAcceptor(1, TrimRequest.class)).containsExactly(trim(300));
+    }
+
+    @Test
+    void theNewestInstancesThatAFullAcceptorHasRefusedAreSpared() {
+        LearnerHarness harness = harness(trimming(true, 500, 1L << 30, 100));
+        deliver(harness, 310, Bytes.EMPTY);
+        beacon(harness, 192, true);
+        assertThat(harness.sentToAcceptor(1, TrimRequest.class)).containsExactly(trim(300));
+    }
+
+    @Test
+    void aFullAcceptorWithNothingToTrimDoesNotDelayTheTrimOfAnother() {
+        LearnerHarness harness = harness(trimming(true, 500, 1L << 30, 100));
+        deliver(harness, 310, Bytes.EMPTY);
+        beacon(harness, 300, true);
+        harness.say(2, new AcceptorBeacon(LearnerHarness.STORE, LearnerHarness.LOG, AcceptorBeacon.Status.VOTING,
+                Ballot.NONE, Ballot.NONE, Long.MAX_VALUE, 300, 0, 310, 10, true)).pass(MILLIS);
+        assertThat(harness.sentToAcceptor(2, TrimRequest.class)).containsExactly(trim(310));
     }
 
     /** Where every learner may ask, one does: the others see in beacons that it was done. */

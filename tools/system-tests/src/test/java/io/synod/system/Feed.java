@@ -57,6 +57,11 @@ final class Feed {
         Await.until(count + " lines are delivered", DELIVERED_MAX, () -> cluster.valuesDelivered(learner) >= count);
     }
 
+    /** Returns what the command has written to its standard error so far. */
+    String err() {
+        return submit.err();
+    }
+
     int lines() {
         return lines;
     }

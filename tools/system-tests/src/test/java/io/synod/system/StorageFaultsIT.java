@@ -253,7 +253,8 @@ class StorageFaultsIT {
         long begin = System.nanoTime();
         feed.write(CHUNK);
         Await.until(feed.lines() + " lines are delivered", SOON,
-                () -> cluster.valuesDelivered("learner-0") >= feed.lines(), () -> cluster.paxos("learner-0"));
+                () -> cluster.valuesDelivered("learner-0") >= feed.lines(),
+                () -> feed.err() + cluster.paxos("learner-0"));
         return Duration.ofNanos(System.nanoTime() - begin);
     }
 

@@ -1,0 +1,47 @@
+package io.synod.simulation;
+
+import static io.synod.simulation.DirectedRun.MILLIS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.acceptor.Acceptor;
+import io.synod.client.ClientStats;
+import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.NodeType;
+import io.synod.simulation.world.Host;
+import java.util.Objects;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One acceptor's disk is filled by other files, so the acceptor stays nearly full however much is trimmed. */
+class FullDiskTests {
+
+    private static final int VALUES = 20;
+
+    /** If the full acceptor is the client's source, the client gets a batch only by asking another acceptor for it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"acceptor-0", "acceptor-1", "acceptor-2"})
+    void aClientThatIsBrieflyPausedLearnsEveryOutcome(String full) {
+        DirectedRun run = new DirectedRun(
+                CalmOptions.ofClients(new ClusterLayout(3, 1, 1, false), CalmOptions.NETWORK, 1), Roles.GENUINE);
+        run.run(3_000 * MILLIS);
+        Host client = run.cluster.hosts().stream().filter(host -> host.type() == NodeType.CLIENT).findFirst()
+                .orElseThrow();
+        Acceptor acceptor = Objects.requireNonNull(run.cluster.rolesOf(run.host(full)).acceptor());
+        run.host(full).execute((_, _) -> acceptor.diskNearlyFull(true));
+        long before = counts(run, client).decided();
+
+        for (int value = 0; value < VALUES; value++) {
+            run.cluster.submit(1);
+            run.run(MILLIS);
+            run.pause(client, 200 * MILLIS);
+            run.run(500 * MILLIS);
+        }
+
+        assertThat(counts(run, client).unknown()).isZero();
+        assertThat(counts(run, client).decided() - before).isEqualTo(VALUES);
+    }
+
+    private static ClientStats counts(DirectedRun run, Host client) {
+        return Objects.requireNonNull(run.cluster.rolesOf(client).client()).view(client.localNanos()).counts();
+    }
+}
