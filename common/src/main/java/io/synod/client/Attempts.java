@@ -26,9 +26,9 @@ final class Attempts {
     /** Sends a block, for the first time or again. */
     void send(Block block, long nowNanos, Effects effects) {
         if (block.sends > 0 && !block.waiting && proposers.isOnItsWay(block, nowNanos)) {
-            // Skip the resend: the block is still in the link to the proposer, and the link would drop a second copy. A
-            // block is certainly refused only if all of its sends were refused, so a send that the proposer will never
-            // see must not be counted.
+            // Skip the resend: the block is still in the link to the proposer, and the link would drop a second copy.
+            // Counting the dropped copy as a send would do harm. The client knows that a block was refused only when
+            // every send has been refused, and the proposer cannot refuse a copy that it never sees.
             return;
         }
         if (block.sends > 0) {

@@ -23,7 +23,7 @@ final class Block {
     /** How often the block was sent. */
     int sends;
 
-    /** How many sends of the block were not refused, and so may have reached the log. */
+    /** The number of sends minus the number of refusals. Each of the remaining sends may have reached the log. */
     int attemptsOpen;
 
     long firstAttempt;
@@ -76,7 +76,7 @@ final class Block {
         return firstNumber + count;
     }
 
-    /** Whether it is certain that the block is not in the log, and will not get there unless it is sent again. */
+    /** Whether the block is certainly absent from the log, so that only a new send could put it there. */
     boolean isCertainlyNotSubmitted() {
         return attemptsOpen == 0 && !buffered && delivered == 0;
     }

@@ -20,7 +20,7 @@ final class BlockSender {
     private final ResendTimer timer;
     private final SendWindow window;
 
-    /** Whether a block waits because its last send was refused. */
+    /** Whether a block is waiting to be resent because its last send was refused. */
     private boolean refusedWait;
     /**
      * Whether a block may have been lost. The client suspects a loss when a block is decided ahead of a block that was
@@ -155,8 +155,8 @@ final class BlockSender {
             onTheWay += block.waiting || block.buffered ? 0 : block.count - block.delivered;
         }
         refusedWait = false;
-        // Do not resend if the answer cannot arrive before the value's deadline. The resend would still be unanswered
-        // at the deadline, so the outcome would be "unknown" instead of "refused".
+        // Resend only if the answer can arrive before the value's deadline. A later resend would still be unanswered at
+        // the deadline, so the outcome would be "unknown" instead of "refused".
         boolean tooLate = isTooLate(nowNanos);
         for (Block block : outstanding.blocks()) {
             if (block.waiting && !block.isRejected()) {

@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A client <i>leaves</i> when {@link ClientSettings#idleNanos} have passed without a new value. The client closes
  * its sessions, and its learner deregisters, so that acceptors stop sending it the votes for other clients' values. The
- * client returns with the next submitted value or read.
+ * client becomes active again with the next submitted value or read.
  */
 public final class Client implements Role {
 
@@ -150,7 +150,8 @@ public final class Client implements Role {
     /**
      * Sets whether the application follows the log, which means that it reads every instance. The client then outputs
      * every instance from {@link #next} on as {@link Decided}. If the learner has to restart, {@link LearnerStarted}
-     * says where the output continues. A client whose application follows the log keeps its sessions even when idle.
+     * says where the output continues. While the application follows the log, the client keeps its sessions even when
+     * idle.
      */
     public void follow(boolean followed) {
         follows = followed;
@@ -180,8 +181,8 @@ public final class Client implements Role {
 
     /**
      * Takes a value with an idempotency key, and sends it at the end of the round. The log may still remember an
-     * earlier value that was delivered under this key. If the two values are equal, the outcome is the position of the
-     * earlier value. If they differ, the new value is refused.
+     * earlier value that was delivered under this key. If the two values are equal, the outcome reports the position of
+     * the earlier value. If they differ, the new value is refused.
      *
      * @param lane the lane, from 0
      * @param value the value; the caller must not change it afterwards
@@ -312,9 +313,10 @@ public final class Client implements Role {
             return false;
         }
         for (int i = 0; i < lanes.size(); i++) {
-            // A client that returned only for a read has opened no session.
+            // If an idle client became active again only for a read, it has no sessions to check.
             if (openRead != 0 || submits && !lanes.get(i).isIdle()) {
-                // The client must stay while a read or a value has no outcome, or a session is being opened or closed.
+                // The client is not idle while a read or a value has no outcome, or a session is being opened or
+                // closed.
                 usedNanos = nowNanos;
                 return false;
             }
@@ -339,8 +341,8 @@ public final class Client implements Role {
 
     private void restartLearner(long nowNanos) {
         learnerRestartNanos = Long.MAX_VALUE;
-        // Start measuring the proposer's silence anew. The client sent nothing while it had no learner, so the proposer
-        // had nothing to answer.
+        // Restart the clock that measures how long the proposer has been silent. The client sent nothing while it had
+        // no learner, so the proposer had nothing to answer.
         proposers.onAnswer(nowNanos);
         openRead = 0;
         learner = newLearner();
@@ -423,7 +425,8 @@ public final class Client implements Role {
                 }
                 effects.output(point);
             }
-            // A client's learner stores nothing, copies nothing from other learners, and is never asked to trim.
+            // These outputs need no handling. A client's learner stores nothing, copies nothing from other learners,
+            // and is never asked to trim.
             case LearnerSnapshot unused -> {}
             case LearnerRestored unused -> {}
             case TrimOutcome unused -> {}

@@ -15,16 +15,16 @@ public sealed interface ClientOutput extends Output {
     int lane();
 
     /**
-     * Values of one submit call were decided, and delivered consecutively in one instance. A value with an idempotency
-     * key may have been submitted and delivered before, and the outcome then gives that earlier position.
+     * Reports that values of one submit call were decided, and delivered consecutively in one instance. A value with an
+     * idempotency key may have been submitted and delivered before, and the outcome then gives that earlier position.
      *
      * @param lane the lane
      * @param firstSerial the serial of the first value
      * @param count how many values, 1 or more
      * @param instance the instance that delivered them
      * @param firstIndex the index of the first value among all values that the instance delivered, from 0; the other
-     *     values follow it. Negative if unknown, which happens when other clients' values come first in the instance
-     *     and no learner reported how many there are
+     *     values follow it. Negative if the index is unknown. That happens if other clients' values come first in the
+     *     instance, and no learner has reported how many of them there are
      * @param latencyNanos the time from the submit call to now, in nanoseconds
      */
     record Decided(int lane, long firstSerial, int count, long instance, int firstIndex, long latencyNanos)
@@ -39,7 +39,7 @@ public sealed interface ClientOutput extends Output {
         }
     }
 
-    /** Values are certainly not delivered, and never will be; {@link RefusalReason} says why. */
+    /** Reports that some values were definitely not delivered, and never will be; {@link RefusalReason} says why. */
     record Refused(int lane, long firstSerial, int count, RefusalReason reason) implements ClientOutput {}
 
     /**

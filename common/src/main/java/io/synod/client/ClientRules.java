@@ -20,7 +20,7 @@ class ClientRules {
     }
 
     /**
-     * Returns the instance to report for a value with an idempotency key. A duplicate reports the instance of the
+     * Returns the instance to report for a value with an idempotency key. For a duplicate, this is the instance of the
      * original delivery, which may be much earlier than {@code turn} (rule S9).
      *
      * @param turn the instance in which the newly submitted value would be delivered if its key were new

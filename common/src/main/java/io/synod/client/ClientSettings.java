@@ -22,8 +22,8 @@ import io.synod.role.SettingRange;
  * @param queueBytesMax how many bytes may wait in each lane for room; a single value may exceed this limit
  * @param blockBytesMax the size limit for a block of several values, chosen so that its message fits into one datagram.
  *     A block that is sent over a link {@linkplain io.synod.role.Links#batchBytes may be larger}
- * @param valueBytesMax how many bytes a value may have
- * @param deadlineNanos how long a value waits for its outcome at most; {@link Long#MAX_VALUE} for no limit
+ * @param valueBytesMax the maximum size of a value, in bytes
+ * @param deadlineNanos the longest time that a value waits for its outcome; {@link Long#MAX_VALUE} for no limit
  * @param idleNanos how long the client may be idle before it closes its sessions and deregisters from the acceptors;
  *     {@link Long#MAX_VALUE} for no limit
  * @param resendNanosMin the shortest time before something is sent again

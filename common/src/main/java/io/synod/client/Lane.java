@@ -153,7 +153,7 @@ final class Lane {
     /**
      * Handles the end of the session. Each value that was sent and still has no outcome gets its outcome now.
      *
-     * @param certain whether it is certain that no further value of the session is delivered
+     * @param certain true if no more values of the session can be delivered
      */
     void onEnded(boolean certain, Effects effects) {
         boolean hadSession = state == State.OPEN || state == State.CLOSING;
@@ -198,9 +198,10 @@ final class Lane {
     }
 
     /**
-     * Asks one of the cluster's learners for the information that is missing from the outcome of delivered values. For
-     * a value with an idempotency key, the lane asks which value was delivered under that key. For other values, it
-     * asks for the index of the run's first value, if that index is unknown. Returns null if nothing is missing.
+     * Asks one of the cluster's learners for any facts that the lane still needs to report the outcome of a run
+     * (consecutive values that were delivered together). For a value with an idempotency key, the lane asks which value
+     * was delivered under that key. For other values, it asks for the index of the run's first value, if that index is
+     * unknown. Returns null if nothing is missing.
      */
     private Locator.@Nullable Question ask(Run run, long instance, LogId logId, long nowNanos) {
         ValueKey key = outstanding.nextKey();
@@ -215,7 +216,7 @@ final class Lane {
 
     /**
      * Returns the time at which to stop waiting for a learner's answer about a key. That time is the value's deadline,
-     * but at least {@link Locator#GIVE_UP_NANOS} from now.
+     * or {@link Locator#GIVE_UP_NANOS} from now, whichever is later.
      */
     private long giveUpNanos(long nowNanos) {
         return settings.deadlineNanos() == Long.MAX_VALUE
@@ -308,8 +309,8 @@ final class Lane {
 
     /**
      * Resends the blocks that should have been delivered by now. Usually only the oldest block is resent, because its
-     * delivery reveals whether other blocks were lost too. All blocks are resent, up to a limit in bytes, if the
-     * proposer has changed or {@link ResendTimer#isTimeForAll} says so.
+     * delivery reveals whether other blocks were lost too. If the proposer has changed, or if
+     * {@link ResendTimer#isTimeForAll} returns true, all blocks are resent, up to a limit in bytes.
      */
     private void onTimeout(boolean timedOut, boolean moved, long nowNanos, Effects effects) {
         if (!timedOut) {
@@ -354,7 +355,7 @@ final class Lane {
         return deadline;
     }
 
-    /** Outputs the outcomes that no longer wait for a learner's answer. */
+    /** Outputs the outcomes whose wait for a learner's answer is over. */
     void releaseOutcomes(Effects effects) {
         outstanding.outcomes().release(effects);
     }
@@ -368,7 +369,7 @@ final class Lane {
                 sender.windowValues());
     }
 
-    /** Stops the lane. A session with nothing outstanding is closed, so that it does not have to expire. */
+    /** Stops the lane. If no values are outstanding, the lane closes its session instead of leaving it to expire. */
     void onStop(Effects effects) {
         outstanding.outcomes().releaseAll(effects);
         if (state == State.OPEN && outstanding.isEmpty()) {

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Locator {
 
-    /** The longest time that a value's outcome waits for a learner to supply the value's index. */
+    /**
+     * How long the client waits for a learner to supply a value's index. After that, the outcome is reported without
+     * the index.
+     */
     static final long GIVE_UP_NANOS = 400_000_000L;
 
     private static final long WAIT_NANOS_MIN = 5_000_000L;
@@ -37,7 +40,10 @@ final class Locator {
      */
     record Delivery(long instance, int index, Digest value) {}
 
-    /** A question about the index of a delivered run, or about the value that was delivered under a key. */
+    /**
+     * A question about the index at which some delivered values begin in their instance, or about the value that was
+     * delivered under a key.
+     */
     static final class Question {
         private final LogId logId;
         private final Message message;
@@ -95,7 +101,7 @@ final class Locator {
         this.learners = learners;
     }
 
-    /** Asks for the index of a run's first value among all values that its instance delivered. */
+    /** Asks for the index of the value {@code firstNumber} among all values that were delivered in its instance. */
     Question ask(LogId logId, long instance, SessionId session, long firstNumber, long nowNanos) {
         return ask(
                 new Key(instance, session, firstNumber),
@@ -105,8 +111,7 @@ final class Locator {
 
     /**
      * Asks which value was delivered under an idempotency key, and repeats the question until {@code giveUpNanos}. A
-     * lane asks this when one of its values with a key is ready for delivery, to find out whether the key was used
-     * before.
+     * lane asks when a value with a key is ready for delivery. The answer shows whether the key was used before.
      */
     Question askKey(
             LogId logId, long instance, SessionId session, long number, Digest key, long nowNanos, long giveUpNanos) {

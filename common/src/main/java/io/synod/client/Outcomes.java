@@ -44,7 +44,7 @@ final class Outcomes {
     /**
      * Outputs an outcome as soon as a learner has supplied the missing index, or the client has stopped asking.
      *
-     * @param offset what to add to the index in the learner's answer to get the index of the outcome's first value
+     * @param offset the index of the outcome's first value, relative to the index in the learner's answer
      */
     void giveLocated(ClientOutput.Decided outcome, Locator.Question question, int offset, Effects effects) {
         deferred.addLast(new Deferred(outcome, question, offset));
@@ -52,7 +52,8 @@ final class Outcomes {
     }
 
     /**
-     * Outputs the outcome of a value with a key as soon as a learner says which value was delivered under the key.
+     * Outputs the outcome of a value that has an idempotency key. The outcome is held back until a learner says which
+     * value was delivered under that key.
      *
      * @param outcome the outcome if this value is the first value under its key
      * @param unknown the outcome if no learner answers
@@ -118,13 +119,13 @@ final class Outcomes {
     }
 
     /**
-     * Derives the outcome of a value with a key from a learner's answer, which says what was delivered under the key,
-     * and where. If the same value was delivered, the outcome is its position. If a different value was delivered, the
-     * submitted value is refused.
+     * Determines the outcome of a value that has an idempotency key. A learner's answer says which value was delivered
+     * under the key, and where. If the same value was delivered, the outcome is its position. If a different value was
+     * delivered, the submitted value is refused.
      *
-     * <p>The answer may name an instance later than the submitted value's own. Then the learners have forgotten the key
-     * in the meantime, and it was used again. Such an answer says nothing about the submitted value, so the outcome is
-     * unknown.
+     * <p>The answer may name a later instance than the one that holds the submitted value. This means that the learners
+     * have since forgotten the key, and that the key was then reused. Such an answer says nothing about the submitted
+     * value, so the outcome is unknown.
      */
     private ClientOutput judged(Keyed keyed) {
         ClientOutput.Decided outcome = keyed.outcome;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Values are counted in two ways. A value's <i>number</i> is assigned when it is sealed, and numbers restart at 1 in
  * each session. Its <i>serial</i> is its position among all values of the lane, across sessions. Outcomes are given in
- * the order of the serials, so the values here always have the highest serials.
+ * the order of the serials, so the values without an outcome are always the lane's newest values.
  */
 final class OutstandingValues {
 
@@ -37,7 +37,7 @@ final class OutstandingValues {
     private final ClientCounters counters;
     private final LossDetector lossDetector;
     private final EntryWriter writer = new EntryWriter(BYTES_EXPECTED);
-    /** The submit calls that still lack the outcome of at least one value, oldest first. */
+    /** The submit calls in which at least one value has no outcome yet, oldest first. */
     private final ArrayDeque<Submission> submissions = new ArrayDeque<>();
     /** The submit calls with a value that is not in a block yet, oldest first. */
     private final ArrayDeque<Submission> waiting = new ArrayDeque<>();
@@ -234,8 +234,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Gives one outcome to as many of the next delivered values as belong to the same submit call, but to no more than
-     * {@code most}. Returns how many values were handled.
+     * Reports a single outcome for the next delivered values. The outcome covers up to {@code most} values, all from
+     * the same submit call. Returns how many values were handled.
      */
     private int complete(Block block, int most, Place place, int offset, long nowNanos, Effects effects) {
         Submission submission = submissions.peekFirst();
@@ -294,8 +294,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Refuses all values that are in blocks, even those whose deadline has not passed. The next values reuse their
-     * numbers, so the caller must be certain that no block has reached the log.
+     * Refuses all values that are in blocks, even those whose deadline has not passed. The numbers of the refused
+     * values are reused for later values, so the caller must be certain that no block has reached the log.
      */
     private void withdraw(SessionId session, Effects effects) {
         nextNumber = blocks.getFirst().firstNumber;
@@ -307,8 +307,8 @@ final class OutstandingValues {
     }
 
     /**
-     * Gives the values of all blocks their outcomes, because the session has ended. If it is {@code certain} that
-     * nothing more is delivered, the values are refused. Otherwise a value that may have reached the log gets the
+     * Gives the values of all blocks their outcomes, because the session has ended. If {@code certain} is true, nothing
+     * more can be delivered, and the values are refused. Otherwise a value that may have reached the log gets the
      * outcome "unknown".
      */
     void endSession(SessionId session, boolean certain, Effects effects) {

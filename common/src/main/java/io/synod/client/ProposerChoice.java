@@ -17,9 +17,9 @@ import java.util.Arrays;
 /**
  * Chooses the proposer that the client sends to. The client prefers the leader, which it learns from the proposers'
  * hints and the acceptors' beacons. If the chosen proposer is silent, the client changes to another proposer. The
- * client then avoids the silent proposer for a while, even if hints name it as the leader, because this client may be
- * unable to reach a leader that other nodes can reach. If the silent proposer wins a new election, the client returns
- * to it at once.
+ * client then avoids the silent proposer for a while, even if hints name it as the leader. The leader may be reachable
+ * for other nodes but not for this client. If the silent proposer wins a new election, the client returns to it at
+ * once.
  */
 final class ProposerChoice {
 
@@ -64,8 +64,8 @@ final class ProposerChoice {
     }
 
     /**
-     * Returns how many bytes a block of several values may have. {@code datagramShare} is the size of a block that fits
-     * into one datagram.
+     * Returns the size limit, in bytes, for a block with more than one value. {@code datagramShare} is the size of a
+     * block that fits into one datagram.
      */
     int blockBytes(int datagramShare) {
         return links.batchBytes(node(), datagramShare);
@@ -90,7 +90,7 @@ final class ProposerChoice {
         return block.proposer == current && links.to(node()).carries(block.lastSentNanos, nowNanos);
     }
 
-    /** Chooses among the proposers of a new membership from now on. */
+    /** Switches to the proposers of a new membership. */
     void use(ClusterLayout members) {
         layout = members;
         if (!isProposer(leader)) {
@@ -187,9 +187,9 @@ final class ProposerChoice {
         boolean first = leaderBallot.equals(Ballot.NONE);
         leaderBallot = ballot;
         leader = ballot.proposerId();
-        // Switch to a newly elected leader even if the client is avoiding it, because its silence dates from before it
-        // led. If the chosen proposer itself was elected, moveTo is still needed to trigger a resend: a leader forgets
-        // the values that it received before its new ballot.
+        // Switch to a newly elected leader even if the client is avoiding it: it was silent before its election, and
+        // may answer now. Call moveTo even if the client already sends to the new leader. The call triggers a resend,
+        // which is needed because a leader forgets the values that it received before its new ballot.
         if (leader != current || !first) {
             moveTo(leader, nowNanos);
         }

@@ -3,15 +3,15 @@ package io.synod.client;
 import io.synod.protocol.message.SubmitRefused;
 
 /**
- * Says why a value is certainly not delivered, now or later. With {@link #SESSION_ENDED}, {@link #KEY_OF_ANOTHER_VALUE}
- * and {@link #CONFLICT} the value may be in the log, but learners skip it. With every other reason the value is not in
- * the log and never will be. The library, the command line, HTTP and the WebSocket each translate these reasons for
- * their users.
+ * Says why a value was definitely not delivered, and never will be. With {@link #SESSION_ENDED},
+ * {@link #KEY_OF_ANOTHER_VALUE} and {@link #CONFLICT} the value may be in the log, but learners skip it. With every
+ * other reason the value is not in the log and never will be. The library, the command line, HTTP and the WebSocket
+ * each translate these reasons for their users.
  */
 public enum RefusalReason {
-    /** The proposers or the acceptors had no room before the value's deadline. */
+    /** The proposers or the acceptors did not have room for the value in time. */
     OVERLOADED,
-    /** There was no leader before the value's deadline. */
+    /** No leader was found in time. */
     NO_LEADER,
     /** The value exceeds the largest size that the client or the proposers allow. */
     TOO_LARGE,

@@ -33,8 +33,8 @@ final class ResendTimeout {
 
     /**
      * Returns how long to wait before a resend, after {@code timeouts} timeouts in a row. The waits stay short for the
-     * first {@link #PROBES} timeouts, because silence suggests a lost message rather than overload: an overloaded
-     * proposer would send a refusal. After those timeouts the silence has lasted for seconds, and the client backs off
+     * first {@link #PROBES} timeouts. An overloaded proposer would send a refusal, so silence suggests a lost message
+     * rather than overload. After the short waits, the silence has lasted for seconds, and the client backs off
      * exponentially up to the upper bound.
      */
     long nanosAfter(int timeouts) {

@@ -43,7 +43,7 @@ final class ResendTimer {
 
     /**
      * Records that one of the lane's entries was delivered. The count of timeouts is reset, and the timer restarts if
-     * more sends are on their way.
+     * other entries are still in flight.
      */
     void progress(boolean moreOnTheWay, long nowNanos) {
         timeouts = 0;

@@ -12,7 +12,7 @@ import io.synod.protocol.stream.AtomicAppend;
  * @param key the key in the form that the log entry stores ({@link QuotedKey}), 1 to
  *     {@link io.synod.protocol.ProtocolLimits#KEY_BYTES_MAX} bytes
  * @param digest the digest of the key, without quotes
- * @param value the digest of the value, which distinguishes the value from other values with the same key
+ * @param value the digest of the value; it shows whether two values with the same key are equal
  */
 public record ValueKey(Bytes key, Digest digest, Digest value) {
 

@@ -7,7 +7,7 @@ import io.synod.role.LinkState;
  * Decides how many bytes a link may have in flight, and how fast it sends them. It follows RFC 9002, section 7: slow
  * start, at most one reduction per round trip, pacing, and no growth while the window is not used. It also takes the
  * queueing delay towards the peer into account. While there is no queueing delay, the window grows fast, and a rare
- * loss is treated as noise on the path. While there is such a delay, the window grows and shrinks as in NewReno.
+ * loss is treated as noise on the path. Once there is queueing delay, the window grows and shrinks as in NewReno.
  * Frequent loss always shrinks the window. Not thread-safe.
  */
 final class CongestionControl {
@@ -16,13 +16,13 @@ final class CongestionControl {
 
     /**
      * An extra delay on the way to the peer counts as queueing in the network only above this threshold. Shorter delays
-     * are treated as jitter that busy hosts cause.
+     * are treated as jitter from busy hosts.
      */
     private static final long QUEUE_NANOS = 8_000_000;
 
     /**
-     * A queueing delay above this ends the fast growth of the window even if nothing is lost, because the queue delays
-     * heartbeats and votes too.
+     * If the queueing delay exceeds this limit, the window stops growing fast, even if nothing is lost. A long queue
+     * would delay heartbeats and votes too.
      */
     private static final long LONG_QUEUE_NANOS = 25_000_000;
 
@@ -57,8 +57,8 @@ final class CongestionControl {
     private static final long PACED_NANOS_MIN = 1_000_000;
 
     /**
-     * A burst may send this much time's worth of bytes at the pacing rate. This lets the link catch up when the event
-     * loop wakes up late.
+     * Limits a burst to the number of bytes that the pacing rate allows in this time. Bursts let the link catch up when
+     * the event loop wakes up late.
      */
     private static final long BURST_NANOS = 2_000_000;
 
@@ -71,7 +71,7 @@ final class CongestionControl {
     private static final long BATCH_NANOS = 3_000_000;
 
     /**
-     * The bandwidth that is assumed in estimating how many bytes a path can hold: 8 Gbit/s. The estimate is this rate
+     * The assumed bandwidth (8 Gbit/s), used to estimate how many bytes a path can hold. The estimate is this rate
      * times the round trip, and does not include the receiver's buffer.
      */
     private static final long PATH_BYTES_PER_NANO = 1;
@@ -95,7 +95,10 @@ final class CongestionControl {
 
     private long peakSeenNanos = Long.MIN_VALUE;
 
-    /** How many bytes pacing allows to be sent now. This credit becomes negative if a sent fragment exceeds it. */
+    /**
+     * How many bytes the link may send now without exceeding the pacing rate. Sending a fragment that is larger than
+     * the credit makes the credit negative.
+     */
     private double credit;
 
     private long creditedNanos = Long.MIN_VALUE;
@@ -203,7 +206,8 @@ final class CongestionControl {
             queueUntilNanos = nowNanos + 3 * roundTrip.smoothedNanos();
         }
         if (nowNanos <= usedUntilNanos) {
-            // The queue drains between two large messages, so an empty queue alone does not show that there is room.
+            // An empty queue in the network does not prove that the path has room, because the queue drains between two
+            // large messages anyway.
             boolean careful =
                     nowNanos <= queueUntilNanos || lossShare > LOSS_SHARE_MAX || wasFull && isNearFullWindow();
             window += bytes * (slowStart ? SLOW_START_GROWTH : careful ? chunkBytes / window : GROWTH);
@@ -216,8 +220,8 @@ final class CongestionControl {
     }
 
     /**
-     * Returns whether the window is within one step of fast growth of the size that filled the path. A window that has
-     * grown beyond that range without a loss shows that the path has more room now.
+     * Returns whether the window is close to the size at which the path was last full. Close means within a factor of
+     * {@code 1 + GROWTH}. If the window outgrows that range without a loss, the path has more room than before.
      */
     private boolean isNearFullWindow() {
         return window >= fullWindow / (1 + GROWTH) && window <= fullWindow * (1 + GROWTH);
@@ -226,7 +230,8 @@ final class CongestionControl {
     /** Adjusts the window after the loss of a fragment that was sent at {@code sentNanos}. */
     void onLost(long sentNanos, long nowNanos) {
         lossShare += (1 - lossShare) / LOSS_FRAGMENTS;
-        // A loss at the end of a burst is noticed only after the queue that caused it has drained.
+        // Consider the recent peak of the queueing delay too. By the time a loss at the end of a burst is noticed, the
+        // queue that caused the loss has already drained.
         long queueNanos = Math.max(roundTrip.queueNanos(), peakSeenNanos > sentNanos ? peakQueueNanos : 0);
         // The share of the window that fits on the path without forming a queue.
         double unqueued = 1 - (double) (queueNanos - QUEUE_NANOS) / Math.max(1, roundTrip.recentNanos());

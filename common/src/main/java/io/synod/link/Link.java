@@ -27,8 +27,8 @@ public final class Link implements LinkState {
     }
 
     /**
-     * A peer that has sent no fragment for this long is assumed to have stopped sending, because a peer with
-     * unacknowledged fragments would have retransmitted by then.
+     * After this long without a fragment, the peer is assumed to have stopped sending. If it still had unacknowledged
+     * fragments, it would have retransmitted by then.
      */
     private static final long RECEIVING_NANOS = 250_000_000;
 
@@ -108,8 +108,8 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Returns the time at which {@link #transmit} is next due, or {@link Long#MAX_VALUE} for never. The time holds only
-     * until a datagram arrives or a message is queued.
+     * Returns the time at which {@link #transmit} is next due, or {@link Long#MAX_VALUE} for never. The result is valid
+     * only until a datagram arrives or a message is queued.
      */
     public long transmitNanos() {
         return sender.deadlineNanos();
@@ -154,8 +154,8 @@ public final class Link implements LinkState {
     }
 
     /**
-     * Marks the fragments in flight for retransmission after a challenge from the peer. The challenge shows that the
-     * peer has not admitted this node yet, and has therefore dropped them.
+     * Marks the fragments in flight for retransmission after a challenge from the peer. A challenge is the peer's check
+     * of this node's identity. The peer drops this node's fragments until the challenge is answered.
      */
     public void onChallenged() {
         sender.onDropped();

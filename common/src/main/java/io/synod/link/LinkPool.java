@@ -58,8 +58,8 @@ public final class LinkPool {
      *
      * @param incarnation the node's incarnation. Fragment numbers start at a hash of it, so that a late acknowledgement
      *     for a former incarnation is not mistaken for a current one
-     * @param heldBytesMax the room in bytes for incomplete messages, and for complete messages that wait behind an
-     *     incomplete message
+     * @param heldBytesMax the memory limit, in bytes, for incomplete messages, and for complete messages that wait
+     *     behind an incomplete message
      */
     public LinkPool(long incarnation, int datagramBytesMax, long heldBytesMax, Counters counters) {
         this.chunkBytes = LinkFrames.chunkBytes(datagramBytesMax);
@@ -91,9 +91,10 @@ public final class LinkPool {
     }
 
     /**
-     * Reserves memory for a message that is being received. A message that arrives out of order is accepted only up to
-     * a quarter of the memory limit, which leaves room for the earlier messages that it waits for. Messages from
-     * clients may use half of whichever limit applies.
+     * Reserves memory for a message that is being received. A message that arrives out of order is accepted only if the
+     * total stays within a quarter of the memory limit. This leaves room for the earlier messages, which must be handed
+     * out first. Messages from clients may together use half as much: half of the limit, or an eighth if the message is
+     * out of order.
      *
      * @param isNext whether the message is next in its link's order, so that it waits for no earlier message
      * @return whether there was room

@@ -129,8 +129,8 @@ final class LinkReceiver {
         Held message = current != null && current.first == fragment.first() ? current : held.get(fragment.first());
         if (message == null) {
             if (fragment.first() < next) {
-                // The beginning of this message will never arrive. Its other fragments are acknowledged, so that later
-                // messages can follow.
+                // The beginning of this message will never arrive. Acknowledge its other fragments anyway, so that
+                // later messages can follow.
                 return null;
             }
             if (!pool.hold(this, fragment.messageBytes() + (long) OVERHEAD_BYTES, fragment.first() == next, nowNanos)) {

@@ -21,8 +21,8 @@ final class LinkSender {
 
     /**
      * The cap on the exponential backoff between probes. A probe is the retransmission of one fragment when nothing is
-     * acknowledged. The wait doubles from the third probe on. The cap never shortens the basic timeout, which follows
-     * from the round trip.
+     * acknowledged. The wait doubles from the third probe on. If the timeout computed from the round trip is longer
+     * than this cap, that timeout is used.
      */
     private static final long PROBE_NANOS_MAX = 200_000_000;
 
@@ -30,8 +30,8 @@ final class LinkSender {
     private static final int DOUBLINGS_MAX = 10;
 
     /**
-     * The shortest time for which the timer of loss detection is set. Without this limit, a path that reorders datagrams
-     * would wake the node once for each overtaken fragment.
+     * The minimum delay of the loss detection timer. Without this limit, a path that reorders datagrams would wake the
+     * node once for each overtaken fragment.
      */
     private static final long LOSS_TIMER_NANOS_MIN = 500_000;
 
@@ -94,7 +94,10 @@ final class LinkSender {
     private int probes;
     private long sentNanos;
 
-    /** When the peer last acknowledged a new fragment, or when a message was last added to the empty queue. */
+    /**
+     * The time of the latest progress: either the peer acknowledged a new fragment, or a message was added while the
+     * queue was empty.
+     */
     private long progressNanos;
 
     private long lossyUntilNanos = Long.MIN_VALUE;
@@ -107,7 +110,8 @@ final class LinkSender {
         this.queue = new SendQueue(pool, forClient);
         this.oldest = queue.end();
         this.next = oldest;
-        // Transmissions have their own numbers, which also start above those of any former link to the same peer.
+        // Transmissions are numbered separately from fragments. Like fragment numbers, transmission numbers start above
+        // those of any former link to the same peer.
         this.sendings = (int) oldest;
         this.arrivedSending = sendings;
     }
@@ -175,7 +179,7 @@ final class LinkSender {
 
     /**
      * Marks all fragments in flight as lost. The peer has dropped them, because this node had not answered the peer's
-     * challenge yet.
+     * challenge (its check of this node's identity) yet.
      */
     void onDropped() {
         for (Sent fragment = flight.poll(); fragment != null; fragment = flight.poll()) {
@@ -298,8 +302,8 @@ final class LinkSender {
      * so a fragment asks only if a quick answer is needed to open the window or to detect a loss.
      */
     private boolean isUrgent(long nowNanos) {
-        // Ask after each quarter of the window. On a path too short for pacing, the answer comes so quickly that the
-        // request can wait until half of the window is in use.
+        // Ask each time a quarter of the window has been sent. If the round trip is too short for pacing, the
+        // acknowledgement comes so quickly that the request can wait until half of the window is in use.
         boolean needsRoom = bytesSinceUrgent >= control.windowBytes() / 4
                 && (control.paces() || bytesInFlight >= control.windowBytes() / 2);
         return needsRoom || bytesInFlight >= control.windowBytes()

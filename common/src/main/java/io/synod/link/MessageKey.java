@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 record MessageKey(MessageType type, Ballot ballot, long place, long detail) {
 
     /**
-     * How many leading bytes of a Submit's or a Forward's entries are hashed for the key. They are enough to identify
-     * the first entry, by its session and value numbers or, if it opens a session, by its nonce.
+     * How many leading bytes of a Submit's or a Forward's entries are hashed for the key. These bytes are enough to
+     * identify the first entry. They hold its session and value numbers, or its nonce if the entry opens a session.
      */
     private static final int NAMING_BYTES = 32;
 

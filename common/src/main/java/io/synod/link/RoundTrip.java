@@ -6,8 +6,8 @@ import io.synod.role.RoundTripEstimator;
 
 /**
  * Measures the round trip to a peer from echoed timestamps, so a retransmission cannot make a sample ambiguous. Each
- * datagram carries a timestamp from its sender's clock. The peer echoes the newest timestamp once, and adds the time
- * for which it held the timestamp. The current time minus the echo is then the round trip.
+ * datagram carries a timestamp from its sender's clock. The peer echoes the newest timestamp once, increased by the
+ * time between receiving the timestamp and sending the echo. The current time minus the echo is then the round trip.
  *
  * <p>The peer's own timestamp minus the echo is the one-way delay to the peer, plus the unknown offset between the two
  * clocks. When this value rises, datagrams are queueing on the way to the peer (as in RFC 6817). The value measures
@@ -30,9 +30,9 @@ final class RoundTrip {
     private static final long SAMPLE_NANOS_MAX = 2_000_000_000L;
 
     /**
-     * Limits the effect of an outlier: before smoothing, a sample is capped at the current timeout plus this time.
-     * Outliers fade slowly on a quiet link, which gets only one sample a second. Without the cap, one pause of the peer
-     * would delay retransmissions by seconds, long after the pause had ended.
+     * Limits the effect of an outlier: before smoothing, a sample is capped at the current timeout plus this time. A
+     * quiet link gets only one sample a second, so an outlier affects its average for a long time. Without the cap, one
+     * pause of the peer would delay retransmissions by seconds, long after the pause had ended.
      */
     private static final long RISE_NANOS_MAX = 50_000_000;
     /**
@@ -152,7 +152,7 @@ final class RoundTrip {
         return Math.max(smoothedNanos(), latestNanos);
     }
 
-    /** How long a round trip may take at most if the peer answers at once (RFC 9002, 6.2.1). */
+    /** An upper estimate of the round trip, assuming that the peer answers at once (RFC 9002, 6.2.1). */
     long timeoutNanos() {
         return isMeasured() ? Math.max(estimator.rtoNanos(), smoothedNanos() + GRANULARITY_NANOS) : 0;
     }

@@ -23,7 +23,10 @@ final class SendQueue {
      */
     private static final long CLIENT_BYTES_MIN = 128 << 10;
 
-    /** A peer lags if this many bytes are queued for it, and some of them have waited for {@code LAG_NANOS}. */
+    /**
+     * A peer counts as lagging if this many bytes are queued for it, and some of them have waited for
+     * {@code LAG_NANOS}.
+     */
     private static final long LAG_BYTES = 4 << 20;
 
     private static final long LAG_NANOS = 1_000_000_000L;

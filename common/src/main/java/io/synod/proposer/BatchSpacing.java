@@ -4,22 +4,27 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Sets the least time between a leader's batches while many clients are busy. For each instance, every acceptor sends a
- * vote to every client. If each client's values got an instance of their own, the number of votes would grow with the
- * square of the number of clients. So the time between two batches grows with the number of busy clients.
+ * Sets the minimum time between a leader's batches while many clients are busy. For each instance, every acceptor sends
+ * a vote to every client. If each client's values got an instance of their own, the number of votes would grow with the
+ * square of the number of clients. To prevent this, the more clients are busy, the longer the leader collects values
+ * for each batch.
  */
 final class BatchSpacing {
 
     /** With up to this many busy clients, votes are so few that no batch waits. */
     static final int CLIENTS_FREE = 16;
 
-    /** The longest time between two batches. It stays below the 50 ms after which a client repeats its values. */
+    /**
+     * The longest time between two batches. It stays below the 50 ms after which a client resends its values over a
+     * link.
+     */
     static final long INTERVAL_NANOS_MAX = 20_000_000;
 
     /**
-     * Each value makes its client count as busy for this much longer. Values are counted instead of messages, because
-     * an overloaded client sends its values in rare bursts. If such clients counted as idle between bursts, the leader
-     * would propose more batches, and the additional votes would overload the clients further.
+     * Each submitted value adds this much to the time for which its client counts as busy. Values are counted instead
+     * of messages, because an overloaded client sends its values in rare bursts. If such clients counted as idle
+     * between bursts, the leader would propose more batches, and the additional votes would overload the clients
+     * further.
      */
     static final long BUSY_NANOS_PER_VALUE = 100_000_000;
 
@@ -39,7 +44,10 @@ final class BatchSpacing {
         this.nanosPerClient = Math.min(nanosPerClient, INTERVAL_NANOS_MAX);
     }
 
-    /** Records that a client has submitted new values. The client is identified by its incarnation. */
+    /**
+     * Records that a client has submitted new values. The client is identified by its incarnation, the random number
+     * that its process drew at startup.
+     */
     void onSubmit(long client, long values, long nowNanos) {
         if (nowNanos >= nextSweepNanos) {
             nextSweepNanos = nowNanos + SWEEP_NANOS;
@@ -54,7 +62,8 @@ final class BatchSpacing {
 
     /**
      * Returns how long after the previous batch the leader may propose a batch that is not full. A batch need not wait
-     * once it has as many entries as there are busy clients. Each acceptor then sends only one vote for each entry.
+     * once it has as many entries as there are busy clients. Each acceptor sends one vote per batch to each client, so
+     * a batch of that size costs the acceptor at most one vote per entry.
      */
     long intervalNanos(int entriesWaiting) {
         int count = busyUntilNanos.size();

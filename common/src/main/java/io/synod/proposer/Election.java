@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Once a phase-1 quorum of voting acceptors has heard no leader for one leader timeout, a proposer waits for a
  * random time and then campaigns. If an acceptor promises a higher ballot during that wait, a rival is already
  * campaigning, and is given one leader timeout to finish. Each preemption doubles the range of the random wait, up to a
- * limit, so that competing proposers settle on one leader (rule L1).
+ * limit. This backoff lets competing proposers settle on one leader (rule L1).
  */
 final class Election {
 
@@ -61,8 +61,9 @@ final class Election {
     }
 
     /**
-     * Adopts the log id that the memberships name, unless a log is already known. Beacons alone may never reveal the
-     * log id, because changes of members may have removed too many of the acceptors that formed the log.
+     * Adopts the log id recorded in the memberships, unless a log is already known. The log id normally comes from the
+     * beacons of a phase-1 quorum. That quorum may never be reached if changes of members have removed too many of the
+     * log's original acceptors.
      */
     void useLog(LogId known) {
         if (!logId.isKnown()) {
@@ -83,7 +84,7 @@ final class Election {
         return received == null || isSilent(acceptor, nowNanos) ? StorageId.UNKNOWN : received.beacon.storageId();
     }
 
-    /** Records a ballot that another node named, so that this proposer's next ballot is above it. */
+    /** Records a ballot seen in another node's message, so that this proposer's next ballot is above it. */
     void onBallot(Ballot ballot) {
         highestSeen = Ballot.max(highestSeen, ballot);
     }
@@ -104,7 +105,7 @@ final class Election {
         }
     }
 
-    /** Returns the log that a phase-1 quorum of acceptors name in their beacons, or {@link LogId#UNKNOWN}. */
+    /** Returns the log id on which the beacons of a phase-1 quorum agree; {@link LogId#UNKNOWN} if no quorum agrees. */
     private LogId commonLogId() {
         for (Received received : newest) {
             if (received != null && isNamedByQuorum(received.beacon.logId())) {
@@ -209,8 +210,8 @@ final class Election {
      * Returns whether a phase-2 quorum has supported this leader at some time within the last leader timeout. An
      * acceptor supports the leader while its beacons say that it has recently heard the leader's ballot, {@code own}.
      *
-     * <p>A leader without such a quorum can decide nothing. A leader with such a quorum has no rivals: every phase-1
-     * quorum contains an acceptor that hears the leader, so no other proposer campaigns.
+     * <p>Without that support, a leader can decide nothing. With it, the leader has no rivals. A rival campaigns only
+     * when a phase-1 quorum hears no leader, and every phase-1 quorum contains one of the supporting acceptors.
      */
     boolean isSupported(Ballot own, long nowNanos) {
         int hearing = 0;
@@ -291,8 +292,8 @@ final class Election {
     }
 
     /**
-     * Returns whether this incarnation of an acceptor has named the proposer's log. The incarnation matters because an
-     * acceptor may restart with the store of another log.
+     * Returns whether an acceptor's newest beacon names this proposer's log and came from the incarnation
+     * {@code sender}. The incarnation matters because an acceptor may restart with the store of another log.
      */
     boolean isOfLog(int acceptor, long sender) {
         Received received = newest[acceptor];
@@ -318,7 +319,7 @@ final class Election {
         return !Time.within(heardNanos(acceptor), nowNanos, timeoutNanos);
     }
 
-    /** The log that a phase-1 quorum of acceptors most recently named in their beacons, or {@link LogId#UNKNOWN}. */
+    /** The latest log id on which the beacons of a phase-1 quorum agreed, or {@link LogId#UNKNOWN}. */
     LogId logId() {
         return logId;
     }

@@ -8,7 +8,7 @@ import io.synod.protocol.message.Repropose;
 import io.synod.role.Effects;
 
 /**
- * Handles reproposals for the instances that were decided before the last change of members. A learner asks for a
+ * Repeats the proposals of instances that were decided before the last change of members. A learner asks for a
  * reproposal when it cannot collect a quorum of votes for such an instance (see {@link Reproposals}). The proposal goes
  * to the acceptors of the previous membership. This class is needed until all instances of that membership are trimmed.
  */
@@ -19,12 +19,10 @@ final class FormerMembers {
     private final long first;
     private final long last;
     private final Reproposals reproposals;
-    /** The highest trim point that an acceptor has named during this leadership. */
+    /** The highest trim point that an acceptor has reported during this leadership. */
     private long trimmed;
 
-    /**
-     * @param memberships the known memberships, whose newest membership must be in effect
-     */
+    /** @param memberships the known memberships; the newest one must already be in effect */
     FormerMembers(ProposerSettings present, ProposerRules rules, Memberships memberships, Membership before) {
         this.settings = present.withMembers(before.layout(), before.quorums());
         this.members = before;
@@ -47,9 +45,9 @@ final class FormerMembers {
     }
 
     /**
-     * Records the trim point of a promise page, and passes a former member's page on to the reproposal in progress. The
-     * caller need not check the page first. A page of another log is ignored. A page of this log has a valid trim
-     * point, whatever its ballot is (rule S4).
+     * Records the trim point from a page of an acceptor's promise. If the acceptor belongs to the previous membership,
+     * the page is also passed to the reproposal in progress. The caller need not check the page first. A page of
+     * another log is ignored. A page of this log has a valid trim point, whatever its ballot is (rule S4).
      */
     void onPage(PhaseOne leadership, int acceptor, PromisePage page, long nowNanos) {
         if (!leadership.hasTrimPointOfLog(page)) {
@@ -59,9 +57,9 @@ final class FormerMembers {
         if (page.trimPoint() > trimmed) {
             trimmed = page.trimPoint();
             if (!isMember) {
-                // End the reproposal in progress. It sees only the pages of members, so it would miss this trim point
-                // and could propose in a trimmed instance (rule S4). A learner that still lacks instances will ask
-                // again.
+                // This page is not from a member, so the reproposal in progress will never see its trim point. End the
+                // reproposal, or it could propose in a trimmed instance (rule S4). A learner that still lacks instances
+                // will ask again.
                 reproposals.end();
             }
         }

@@ -4,8 +4,9 @@ import io.synod.protocol.ProtocolLimits;
 import java.util.Arrays;
 
 /**
- * Remembers the facts that other nodes have stated about the log: the watermark and each acceptor's trim point. Most
- * messages do not name their log, so {@link Proposer} checks {@link Election#isOfLog} before it records a fact here.
+ * Remembers what other nodes have reported about the log: how far it is decided (the watermark), and each acceptor's
+ * trim point. Most messages do not name their log, so {@link Proposer} checks {@link Election#isOfLog} before it
+ * records a fact here.
  */
 final class KnownPositions {
 

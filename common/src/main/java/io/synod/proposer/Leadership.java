@@ -47,16 +47,16 @@ final class Leadership {
 
     private long fillThrough;
     /**
-     * During a change of members, the leader proposes no-ops instead of waiting values up to this instance. A new
+     * During a change of members, the leader proposes no-ops up to this instance, and clients' values must wait. A new
      * membership takes effect a fixed number of instances after it is decided, and no-ops use up those instances
-     * quickly. Values could block the change, because a full acceptor refuses them, and may stay full until the new
-     * members have taken over (rule M25).
+     * quickly. Proposing values instead could block the change: an acceptor with a full store refuses values, and its
+     * store may stay full until the new members have taken over (rule M25).
      */
     private long fillFirst;
     private long announcedWatermark;
     private long heartbeatNanos = Time.NEVER;
     private long proposedNanos = Time.NEVER;
-    /** The time at which to propose a batch that is being held back to collect values from more clients. */
+    /** When the next batch is due, if the leader is holding it back to collect values from more clients. */
     private long batchDueNanos = Time.NO_DEADLINE;
     private long valuesProposed;
     /** The memberships that were proposed and are not known to be decided, by instance. */
@@ -81,7 +81,7 @@ final class Leadership {
         this.heartbeatTo = heartbeatNodes(nodes);
     }
 
-    /** Returns the first batch of a log, which holds the genesis entry with the log's limits on sessions. */
+    /** Returns the first batch of a log. The batch holds the genesis entry, which sets the log's limits on sessions. */
     private Bytes genesis() {
         EntryWriter writer = new EntryWriter(64).genesis(new LogEntry.Genesis(settings.sessionLimits()));
         return (level >= Levels.LINKS ? writer.levelMark() : writer).take();
@@ -158,7 +158,7 @@ final class Leadership {
     }
 
     /**
-     * Removes and returns the earliest membership that this leader proposed and knows to be decided. The key of the
+     * Removes and returns this leader's earliest proposed membership, if it is known to be decided. The key of the
      * returned entry is the instance of the decision. Returns null if there is no such membership.
      */
     Map.@Nullable Entry<Long, LogEntry.Members> takeDecidedChange() {
@@ -196,8 +196,8 @@ final class Leadership {
     }
 
     /**
-     * Records that an acceptor has trimmed up to {@code trimPoint}. Those instances are decided, and are never proposed
-     * (rule S4).
+     * Records that an acceptor has trimmed up to {@code trimPoint}. Those instances are decided, and the leader must
+     * never propose in them (rule S4).
      */
     void onTrimmed(PhaseOne phaseOne, long trimPoint) {
         // Forget the changes of members that were proposed in these instances, because another leader may have decided
@@ -208,9 +208,9 @@ final class Leadership {
     }
 
     /**
-     * Records the highest instance that an acceptor has accepted, so that the leader fills the log with no-ops up to
-     * that instance. Phase 1 hears only a quorum, so it can miss a proposal of an earlier leader. If that instance
-     * stayed undecided, it would block reads (rule M14).
+     * Records the highest instance in which an acceptor has accepted a batch. The leader will fill the log with no-ops
+     * up to that instance. Phase 1 hears only a quorum, so it can miss a proposal of an earlier leader. If the instance
+     * of the missed proposal stayed undecided, it would block reads (rule M14).
      */
     void onAcceptedThrough(long instance) {
         if (instance < ProtocolLimits.INSTANCE_MAX) {
@@ -218,7 +218,10 @@ final class Leadership {
         }
     }
 
-    /** Handles the request of a learner that cannot see the decision of some instances. */
+    /**
+     * Handles a learner's request to propose decided instances again. A learner asks for this when it cannot collect a
+     * quorum of votes for them.
+     */
     void onRepropose(PhaseOne phaseOne, Repropose request, long nowNanos) {
         if (former != null && former.decided(request.first())) {
             former.onRepropose(phaseOne, request, nowNanos);
@@ -259,8 +262,9 @@ final class Leadership {
 
     /**
      * Returns when the next heartbeat is due. A learner that misses a decision normally notices the gap when the votes
-     * for the next instance arrive. After the last proposal of a burst, no such votes come. So if nothing is in flight
-     * and the latest decision is not announced yet, the heartbeat is sent early, after only a short pause.
+     * for the next instance arrive. After the last proposal of a burst, there is no next instance, and the learner
+     * depends on the heartbeat. So if nothing is in flight and the latest decision is not announced yet, the heartbeat
+     * is sent early, after only a short pause.
      */
     private long nextHeartbeatNanos(long watermark) {
         if (heartbeatNanos == Time.NEVER) {

@@ -14,8 +14,9 @@ import java.util.Arrays;
 final class LogClock {
 
     /**
-     * How precisely the readings must determine the median of the acceptors' clocks before the log's time counts as
-     * known. While readings are missing, they give only a lower and an upper bound for the median.
+     * How precise the log's time must be before it counts as known. The log's time is the median of the acceptors'
+     * clocks. While some readings are missing, only a lower and an upper bound of the median are known, and the two
+     * bounds may differ by at most this much.
      */
     private static final long AGREEMENT_MILLIS = 1_000;
 
@@ -83,8 +84,8 @@ final class LogClock {
     }
 
     /**
-     * Returns the log's time in milliseconds since 1970; {@link LogEntry.Timestamp#NONE} until the readings of a
-     * majority of the acceptors have determined the time to within {@link #AGREEMENT_MILLIS}.
+     * Returns the log's time in milliseconds since 1970. The result is {@link LogEntry.Timestamp#NONE} until a majority
+     * of the acceptors have sent readings that determine the time to within {@link #AGREEMENT_MILLIS}.
      */
     long millis(long nowNanos) {
         return isKnown ? Math.max(1, ownOffsetMillis + Math.floorDiv(nowNanos, NANOS_A_MILLI))

@@ -60,8 +60,8 @@ final class MemberChecks {
     private @Nullable RefusedException ofPlace(Place place, Membership next, long nowNanos) {
         NodeId node = place.node();
         if (node.equals(self)) {
-            // A cluster's only proposer needs a second proposer before it can move. Otherwise no leader would be left
-            // to tell the other nodes of the new address.
+            // If the cluster has only one proposer, a second one must be added before the first can change its address.
+            // Otherwise no leader would be left to tell the other nodes of the new address.
             return new RefusedException(node + " leads, so it still runs at its old address: "
                     + (next.proposers().size() == 1 ? "add another proposer, then " : "")
                     + "stop it there, and start it at the new address first");

@@ -152,9 +152,9 @@ final class MembershipChanges {
 
     /**
      * Refuses a change while an acceptor is in the middle of a rejoin that an earlier version of Synod began. Earlier
-     * versions rejoin by a different protocol. If the members changed meanwhile, a leader of such a version would
-     * complete the rejoin among the wrong members, and so fork the log. Such a rejoin is recognized by a storage id
-     * with a generation above 1.
+     * versions rejoin by a different protocol. If the members changed meanwhile, a leader running an earlier version
+     * would complete the rejoin among the wrong members, and so fork the log. An old-style rejoin is recognized by the
+     * acceptor's storage id, whose generation is above 1.
      */
     private void requireNoEarlierRejoin(Member acceptor) throws MembershipChange.RefusedException {
         AcceptorBeacon beacon = election.beaconOf(acceptor.id());
@@ -168,7 +168,8 @@ final class MembershipChanges {
 
     /**
      * Whether an acceptor will vote after the change. The acceptor's recent beacons must name the expected store. If
-     * the present membership already names that store, the beacons must also report a status other than OUT.
+     * the present membership already names that store, the beacons must also report a status other than OUT (not
+     * voting).
      */
     private boolean isReady(Member acceptor, Membership present, long nowNanos) {
         AcceptorBeacon beacon = election.beaconOf(acceptor.id());

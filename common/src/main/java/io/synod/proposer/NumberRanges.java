@@ -3,7 +3,7 @@ package io.synod.proposer;
 import java.util.Arrays;
 
 /**
- * Remembers, by their numbers, which values of one session the leader has queued. The numbers are stored as disjoint
+ * Remembers the numbers of the values that the leader has queued for one session. The numbers are stored as disjoint
  * half-open ranges in rising order. A number inside a range is <i>taken</i>, and any other number is <i>free</i>. When
  * there are too many ranges, the lowest range is forgotten. So a taken number may be reported as free, but a free
  * number is never reported as taken.

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Pages are requested only a bounded distance above the floor, so that a long range is recovered in bounded memory.
  * All reported values are merged as they arrive, even from acceptors that do not count towards the quorum. That is
- * safe: each reported value was really proposed, and Paxos allows choosing the highest ballot from more promises than a
- * quorum.
+ * safe: each reported value was really proposed, and Paxos lets the leader use more than a quorum of promises when it
+ * picks the value with the highest ballot.
  */
 final class PhaseOne {
 
     /**
-     * Returns the page with its list of storage ids adjusted to the acceptors of a membership. This is needed because
-     * the sender may be configured with a different number of acceptors.
+     * Returns the page, with its list of storage ids adjusted to match the acceptors of {@code members}. This is needed
+     * because the sender may be configured with a different number of acceptors.
      */
     static PromisePage ofMembers(PromisePage page, Membership members) {
         int acceptors = members.layout().acceptors();
@@ -64,7 +64,7 @@ final class PhaseOne {
     /** By acceptor: the instance up to which its pages have arrived without a gap; 0 before its first page. */
     private final long[] coverage;
 
-    /** By acceptor: the storage ids that its pages name; null until its first page arrives. */
+    /** By acceptor: the storage ids listed in its pages; null until its first page arrives. */
     private final StorageId[] @Nullable [] storageIds;
 
     private final long[] dueNanos;
@@ -119,8 +119,8 @@ final class PhaseOne {
     }
 
     /**
-     * Begins phase 1 at the same ballot for instances that another membership decides. The prepares go to the acceptors
-     * of that membership.
+     * Begins phase 1 at the same ballot for instances that belong to another membership. The prepares go to the
+     * acceptors of that membership.
      */
     PhaseOne among(ProposerSettings members, long from, long memberLast, long nowNanos) {
         return new PhaseOne(members, rules, ballot, logId, from, memberLast, nowNanos);
@@ -141,7 +141,7 @@ final class PhaseOne {
     }
 
     /**
-     * Handles a page that has passed {@link #isPlausible}. Returns true if the page both belongs to this ballot and log
+     * Handles a page that has passed {@link #isPlausible}. Returns true if the page has this ballot and this log's id,
      * and comes from the acceptor's newest store.
      */
     boolean onPage(int acceptor, PromisePage page, long nowNanos) {
@@ -162,7 +162,8 @@ final class PhaseOne {
                 roundTripNanos[acceptor] = Math.min(nowNanos - askedNanos[acceptor], FIRST_RETRY_NANOS);
             }
             coverage[acceptor] = page.through();
-            // Several pages answer one prepare. Send the next prepare only if no further page arrives soon.
+            // An acceptor may answer one prepare with several pages. Send the next prepare only if no further page
+            // arrives soon.
             dueNanos[acceptor] = nowNanos + roundTripNanos[acceptor] / 2;
             waitNanos[acceptor] = Math.min(FIRST_RETRY_NANOS, retryNanosMax);
         }
@@ -180,7 +181,7 @@ final class PhaseOne {
         }
     }
 
-    /** Returns whether a page both belongs to this log and names a trim point that a correct acceptor can have. */
+    /** Returns whether a page belongs to this log and has a plausible trim point. */
     boolean hasTrimPointOfLog(PromisePage page) {
         return page.logId().equals(logId) && page.trimPoint() < ProtocolLimits.INSTANCE_MAX;
     }
@@ -195,7 +196,7 @@ final class PhaseOne {
             if (named.get(acceptor).generation() <= known[acceptor].generation()) {
                 return false;
             }
-            // The acceptor now answers from a later store, so the pages from its former store are void.
+            // The acceptor now answers from a newer store, so the pages from its former store are void.
             coverage[acceptor] = 0;
         }
         for (int a = 0; a < known.length; a++) {
@@ -220,7 +221,7 @@ final class PhaseOne {
         }
     }
 
-    /** The highest trim point that an acceptor has named. Nothing may be proposed at or below it (rule S4). */
+    /** The highest trim point that an acceptor has reported. Nothing may be proposed at or below it (rule S4). */
     long trimFloor() {
         return trimPoint;
     }
@@ -239,7 +240,10 @@ final class PhaseOne {
         return true;
     }
 
-    /** Returns the last instance that the pages of a phase-1 quorum cover without a gap, starting above the floor. */
+    /**
+     * Returns how far the pages of a phase-1 quorum reach. They cover every instance above the floor, up to and
+     * including the result.
+     */
     private long quorumCoverage() {
         long[] counted = new long[coverage.length];
         for (int a = 0; a < counted.length; a++) {

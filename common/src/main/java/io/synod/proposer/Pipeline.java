@@ -69,8 +69,8 @@ final class Pipeline {
     }
 
     /**
-     * Returns how many bytes a batch of several values may have now. The size is determined by the fastest link to an
-     * acceptor, so an acceptor that is down does not make batches smaller.
+     * Returns the current size limit, in bytes, for a batch with more than one value. The size is determined by the
+     * fastest link to an acceptor, so an acceptor that is down does not make batches smaller.
      */
     int batchBytes() {
         int bytes = datagramShare;
@@ -142,8 +142,9 @@ final class Pipeline {
     }
 
     /**
-     * Returns whether a new membership may be proposed now. The window does not apply to it. Full acceptors refuse the
-     * batches in flight, so the window might have no room until the members have changed (rule M25).
+     * Returns whether a new membership may be proposed now. A membership need not wait for room in the window.
+     * Acceptors with full stores refuse the batches in flight, so the window might stay full until the members have
+     * changed (rule M25).
      *
      * @param distance the membership takes effect this many instances after the instance that decides it. At most this
      *     many instances may be undecided (rule M2)
@@ -250,8 +251,8 @@ final class Pipeline {
     }
 
     /**
-     * Records that an acceptor has trimmed up to {@code trimPoint}. Those instances are decided, and are no longer
-     * proposed.
+     * Records that an acceptor has trimmed up to {@code trimPoint}. Those instances are decided, so their accepts are
+     * no longer sent.
      */
     void onTrimmed(long trimPoint) {
         if (trimPoint < slots.tail()) {

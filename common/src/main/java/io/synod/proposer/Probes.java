@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * token.
  *
  * <p>{@link #isAt} and {@link #reportOf} answer from recent responses, and also schedule a probe of the node for the
- * next round of the event loop. The first call for a node has no response to go by, so the caller must keep asking for
- * a while.
+ * next round of the event loop. At the first call for a node, no response has arrived yet, so the caller must keep
+ * asking for a while.
  */
 final class Probes {
 

@@ -57,9 +57,9 @@ import org.jspecify.annotations.Nullable;
  * then campaigns again at once. No other transition is legal. A new leader first proposes again, in order, the batches
  * that phase 1 reported, and then proposes the values that clients submit. When it steps down, it forgets the proposals
  * in flight, which may or may not be chosen. Only the clients know which values are still undelivered, and they send
- * those values again. As soon as the former leader knows its successor, it forwards a bounded part of its queue to the
- * successor, and expects no answer. If the former leader is elected again instead, it proposes the queued values
- * itself.
+ * those values again. The former leader may also have queued values that it never proposed. As soon as it knows its
+ * successor, it forwards those values, up to a size limit, and expects no answer. If the former leader is elected again
+ * instead, it proposes the queued values itself.
  *
  * <p>A proposer that stops sends no message. Another proposer takes over when the acceptors notice the silence.
  */
@@ -95,8 +95,8 @@ public class Proposer implements Role {
 
     private @Nullable Memberships memberships;
     /**
-     * The membership that decides the next instance. The election, the pipeline and the leadership use no other
-     * membership.
+     * The membership that decides the next instance. The election, the pipeline and the leadership all work with this
+     * membership alone.
      */
     private @Nullable Membership members;
     /** The settings, with the layout and quorums of {@link #members}. */
@@ -209,7 +209,7 @@ public class Proposer implements Role {
         leadership.useLevel(next.level());
     }
 
-    /** Whether the present members decide an instance. */
+    /** Whether an instance lies in the range that the present members decide. */
     private boolean isPresent(long instance) {
         Memberships all = memberships;
         return all == null || members == null || members.equals(rules.membersOf(all, instance));
@@ -265,8 +265,9 @@ public class Proposer implements Role {
     }
 
     /**
-     * Works like {@link #acceptorId}, but returns -1 unless the sender's present incarnation has named this proposer's
-     * log in a beacon. The check is needed because most messages of acceptors do not name their log.
+     * Works like {@link #acceptorId}, but also returns -1 if the sender is not known to belong to this proposer's log.
+     * The sender must have named the log in a beacon since its last restart. The check is needed because most messages
+     * of acceptors do not name their log.
      */
     private int acceptorOfLog(Sender from) {
         int acceptor = acceptorId(from);
@@ -388,9 +389,9 @@ public class Proposer implements Role {
     }
 
     /**
-     * Switches to a new log. The acceptors formed that log after they had all lost their stores. The known positions
-     * and the waiting values belong to the former log, and are dropped. Nothing else needs resetting, because a
-     * proposer stores nothing.
+     * Switches to the new log that the acceptors formed after they had all lost their stores. The known positions and
+     * the waiting values belong to the former log, and are dropped. Nothing else needs resetting, because a proposer
+     * stores nothing.
      */
     private void changeLog(LogId former, long nowNanos, Effects out) {
         if (state != State.FOLLOWER) {
@@ -522,8 +523,8 @@ public class Proposer implements Role {
      * @return the number of the proposed membership. A competing change may be decided under that number instead. To
      *     find out which change won, wait until {@link #members} shows at least this number
      * @throws MembershipChange.RefusedException if the change cannot be proposed now; the members then stay as they
-     *     are. The call probes the nodes that the change needs, so after a temporary refusal the caller should try
-     *     again a round trip later
+     *     are. If the refusal is temporary, try again after a round trip: this call probes the nodes that the change
+     *     needs, and their answers take that long to arrive
      */
     public int change(MembershipChange change, int distance, long nowNanos) throws MembershipChange.RefusedException {
         PhaseOne won = phaseOne;
@@ -542,8 +543,8 @@ public class Proposer implements Role {
     }
 
     /**
-     * Returns the acceptors that {@code places} would move to a new address, but that are still heard at their old
-     * address. The cluster would lose these acceptors if the change were made now.
+     * Returns the acceptors that are still heard at their old address, although {@code places} gives them a new one.
+     * The cluster would lose these acceptors if the change were made now.
      */
     public List<NodeId> notMoved(List<MembershipChange.Place> places, long nowNanos) {
         return changes.notMoved(places, members(nowNanos).members(), nowNanos);

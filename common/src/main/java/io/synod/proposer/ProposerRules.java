@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 class ProposerRules {
 
     /**
-     * Returns whether a newly reported value replaces the value that a promise reported earlier for the same instance.
-     * The value with the higher ballot wins (rule S4).
+     * Decides between two values that promises report for the same instance, and returns true if the newly reported
+     * value wins. The value with the higher ballot wins (rule S4).
      */
     boolean supersedes(Ballot reported, Ballot known) {
         return reported.isAbove(known);
@@ -44,7 +44,8 @@ class ProposerRules {
     }
 
     /**
-     * Returns whether a promise counts. It counts only if the present membership names the promising store (rule M5).
+     * Returns whether a promise counts. It counts only if it comes from the store that the present membership lists for
+     * the acceptor (rule M5).
      */
     boolean isOfMember(Membership members, int acceptor, StorageId store) {
         return members.names(acceptor, store);
@@ -77,8 +78,9 @@ class ProposerRules {
 
     /**
      * Returns how many acceptors must trim the former members' instances before a change of members is complete. Until
-     * then, the former members must keep running, and no other change may begin. The number is just large enough for
-     * every phase-1 quorum to contain one of these acceptors, so every later leader learns of the trim (rules M9, M10).
+     * then, the former members must keep running, and no other change may begin. The number is just large enough that
+     * every phase-1 quorum contains an acceptor that has trimmed. Every later leader therefore learns of the trim in
+     * its phase 1 (rules M9, M10).
      */
     int trimmedBeforeChange(Quorums quorums) {
         return quorums.acceptors() - quorums.phase1() + 1;

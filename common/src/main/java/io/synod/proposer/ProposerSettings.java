@@ -83,8 +83,7 @@ public record ProposerSettings(
      * @param valuesMax the maximum number of values in an instance, 1 or more; an entry without values counts as one
      *     value
      * @param intervalNanosPerClient how much each client after the first 16 adds to the minimum interval between
-     *     batches. Only a batch that is not full waits for that interval; with 0, no batch waits for the values of
-     *     other clients
+     *     batches. A full batch is proposed without waiting for that interval. A setting of 0 turns the wait off
      */
     public record Batching(int valueBytesMax, int batchBytesMax, int valuesMax, long intervalNanosPerClient) {
 
@@ -171,8 +170,8 @@ public record ProposerSettings(
      *
      * @param entriesMax the maximum number of entries
      * @param bytesMax the maximum number of bytes of entries
-     * @param sessionsMax the maximum number of sessions whose queued values the leader remembers; the leader skips a
-     *     remembered value when a client sends it again
+     * @param sessionsMax for how many sessions at most the leader remembers which values it has queued. If a client
+     *     resends a remembered value, the leader skips it
      */
     public record Queue(int entriesMax, int bytesMax, int sessionsMax) {
 
@@ -192,8 +191,8 @@ public record ProposerSettings(
     /**
      * How members are changed.
      *
-     * @param rejoinDistance an acceptor's rejoin takes effect this many instances after the instance that decides it;
-     *     {@link Memberships#ALPHA}, or less in tests
+     * @param rejoinDistance the number of instances between the decision to let an acceptor rejoin and the point where
+     *     the rejoin takes effect; {@link Memberships#ALPHA}, or less in tests
      * @param learnersMin when a change removes or moves a learner, this many learners of the new membership must hold
      *     all instances that acceptors have trimmed; 1 or more
      */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param state its state
  * @param ballot the ballot of its present or most recent candidacy or leadership
  * @param leaderId the id of the leader as far as this proposer knows, or -1
- * @param logId the log that a phase-1 quorum of acceptors named most recently; unknown until a quorum has named a log
+ * @param logId the latest log id on which a phase-1 quorum of acceptors agreed; unknown until a quorum has agreed
  * @param watermark the highest instance up to which it knows all instances to be decided
  * @param nextInstance the next instance it proposes in, when it leads
  * @param recovering whether it leads and is still proposing again the batches that phase 1 reported

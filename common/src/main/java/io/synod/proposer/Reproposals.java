@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * decisions.
  *
  * <p>Rule S5 forbids two values at one ballot, and the leader may already have proposed in an instance at its present
- * ballot. A page that was sent before that proposal arrived could report a different, older value. So in such an
- * instance, the leader proposes a reported value only if it was accepted at the present ballot.
+ * ballot. An acceptor may have sent its page before that proposal reached it, so the page could report a different,
+ * older value. Where the leader has already proposed, it therefore repeats a reported value only if the value was
+ * accepted at the present ballot.
  */
 final class Reproposals {
 
@@ -107,8 +108,8 @@ final class Reproposals {
 
     void onPage(int acceptor, PromisePage page, long nowNanos) {
         if (request != null) {
-            // Record the trim point in the phase 1 that elected the leader, so that later ranges respect it too. A
-            // range's own phase 1 is discarded when the range ends.
+            // Each range of instances has its own phase 1, which is discarded when the range ends. So record the trim
+            // point in the phase 1 that elected the leader, where later ranges will find it.
             request.leadership.noteTrimPoint(page);
         }
         if (pages != null && pages.isPlausible(page)) {

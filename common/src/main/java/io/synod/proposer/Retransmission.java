@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 final class Retransmission {
 
     /**
-     * The maximum number of times that the accept of a decided instance is repeated to an acceptor that does not
-     * answer.
+     * Limits the repeats to a silent acceptor. If an instance is decided and its accept has been repeated this often,
+     * the leader stops trying.
      */
     static final int STRAGGLER_REPEATS_MAX = 4;
 
@@ -38,7 +38,8 @@ final class Retransmission {
     private final RetransmissionTimer[] timers;
 
     /**
-     * By acceptor: the instance at which the search for unanswered accepts begins. Earlier instances need no answer.
+     * By acceptor: the instance at which the search for unanswered accepts begins. The leader awaits no answer for
+     * earlier instances.
      */
     private final long[] cursors;
 
@@ -138,7 +139,7 @@ final class Retransmission {
         } else if (links.areUsed()) {
             // Measure the round trip although the accept was repeated. A link seldom loses a message, so the vote
             // probably answers the first copy. If the acceptor's disk sync takes longer than the timeout, every accept
-            // is repeated, and without these samples the timeout would never grow.
+            // is repeated. Without these samples, the timeout would then never grow.
             timers[acceptor].onSample(Math.min(nowNanos - slot.firstSentNanos, retryNanosMax));
         }
         timers[acceptor].onAnswer(nowNanos);

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class SubmitQueue {
 
     /**
-     * The maximum number of bytes of entries in a batch that must also hold a timestamp. The limit also leaves room for
-     * one block header, as a safety margin in case a block of values is cut to size without counting its header.
+     * The maximum number of bytes of entries in a batch that must also hold a timestamp. The limit includes a safety
+     * margin of one block header, in case the header is not counted when a block of values is cut to size.
      */
     private static final int STAMPED_BYTES_MAX =
             ProtocolLimits.BATCH_BYTES_MAX - LogEntry.Timestamp.BYTES - EntryWriter.VALUES_OVERHEAD_BYTES;
@@ -106,8 +106,8 @@ final class SubmitQueue {
     /**
      * Queues the entries of a submit, either all of them or none.
      *
-     * @param open whether the acceptors have room. Without room, a submit succeeds only if it merely repeats values
-     *     that were queued recently
+     * @param open whether the acceptors have room. If they have none, a submit succeeds only if all its values were
+     *     already queued recently
      * @return why the submit is refused; null if its entries were queued, now or earlier
      */
     @Nullable
@@ -190,8 +190,8 @@ final class SubmitQueue {
     }
 
     /**
-     * Adds a block to {@code judged}, after cutting repeated values off both its ends. A value is repeated if it was
-     * queued before. Repeated values in the middle are kept, so that the block remains one piece.
+     * Adds a block to {@code judged}, after removing duplicates from its start and its end. A duplicate is a value that
+     * was queued before. Duplicates in the middle are kept, so that the block remains one piece.
      */
     private void addFree(long client, Bytes encoded, LogEntry.Values block) {
         long first = taken.firstFree(block.session(), block.firstNumber(), block.endNumber());
@@ -233,8 +233,8 @@ final class SubmitQueue {
 
     /**
      * Removes the batch for the next instance from the queue. The batch has as many waiting values as fit into
-     * {@code bytesWanted} bytes, but at least one value. Room is always left for the timestamp, because values in an
-     * instance without a timestamp would be given the stale time of an earlier instance.
+     * {@code bytesWanted} bytes, but at least one value. Room is always left for the timestamp. Without a timestamp,
+     * the values would get the stale time of an earlier instance.
      *
      * @param millis the log's time, or {@link LogEntry.Timestamp#NONE}
      */

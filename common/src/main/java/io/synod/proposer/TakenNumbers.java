@@ -6,8 +6,8 @@ import java.util.Map;
 
 /**
  * Remembers, by session and number, which values the leader has taken into its queue in the last few seconds. If a
- * client repeats such a value too early, the leader need not propose it twice. The memory can be bounded, because
- * forgetting is harmless: a forgotten value may be proposed twice, and learners deliver it once.
+ * client resends one of these values prematurely, the leader need not propose it twice. The memory can be bounded,
+ * because forgetting is harmless: a forgotten value may be proposed twice, but learners still deliver it only once.
  *
  * <p>Forgetting is also necessary, because a value must sometimes be proposed twice. If a value is decided before an
  * earlier value of its session, learners buffer it, or drop it if they have no room (rule S8). The client then resends

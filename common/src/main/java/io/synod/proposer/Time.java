@@ -1,6 +1,6 @@
 package io.synod.proposer;
 
-/** Helps with points in monotonic time, in nanoseconds, and defines two sentinel values. */
+/** A helper method and two sentinel values for monotonic times, in nanoseconds. */
 final class Time {
 
     /** A deadline that is never reached. */

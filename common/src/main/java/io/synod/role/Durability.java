@@ -62,7 +62,7 @@ public enum Durability {
             // registration says how much of the log the learner has delivered.
             case Form unused -> AFTER_COMMIT;
             case RegisterLearner unused -> AFTER_COMMIT;
-            // This message adds to a registration, so it must not overtake that registration.
+            // This message supplements a learner's registration, so it must not overtake that registration.
             case OwnSessions unused -> AFTER_COMMIT;
             // These messages are hints, so nothing unsafe follows if the state that they describe is lost. A beacon may
             // name a promise that is not durable yet. Such a beacon may make a proposer use a higher ballot than
@@ -94,7 +94,8 @@ public enum Durability {
             case Challenge unused -> NOW;
             case ChallengeResponse unused -> NOW;
             // An acceptor's answer to a read question names only instances that are already durable, so it need not
-            // wait. The read misses no decision, because a vote is sent, and can be counted, only after it is durable.
+            // wait. The read still sees every decision: a vote is sent only once it is durable, so every decision rests
+            // on durable votes.
             case ReadQuestion unused -> NOW;
             case ReadAnswer unused -> NOW;
             // The node itself sends this message; no role does.

@@ -1,8 +1,8 @@
 package io.synod.role;
 
 /**
- * Computes how long a role waits before it repeats a message that it gave to a link. The link itself resends lost
- * fragments, so the wait for an answer begins only when the message has reached the peer. Not thread-safe.
+ * Computes how long a role should wait before resending a message over a link. The link itself resends lost fragments,
+ * so the wait for an answer begins only when the message has reached the peer. Not thread-safe.
  */
 public final class LinkWait {
 
@@ -12,8 +12,8 @@ public final class LinkWait {
     private static final long WAIT_NANOS_MIN = 50_000_000;
 
     /**
-     * The longest time that is added to the wait to allow for a transfer. This is half the usual deadline of a
-     * submitted value, so that there is still time to repeat the message.
+     * The maximum extra wait for the transfer of a message's bytes. This is half the usual deadline of a submitted
+     * value, so that there is still time to repeat the message.
      */
     private static final long TRAVEL_NANOS_MAX = 5_000_000_000L;
 

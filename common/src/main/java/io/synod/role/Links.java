@@ -5,8 +5,9 @@ import io.synod.protocol.NodeId;
 /**
  * A role's view of its node's links. From protocol level 3 on, a node has a link to each peer. The link carries the
  * messages that contain values, keeps those messages in order, and resends lost fragments. A link still drops messages
- * when its queue is full, and when its peer is silent or restarts. So a role repeats messages too, but not while the
- * link is still trying to deliver them to a peer that answers. Use this interface only on the event loop's thread.
+ * when its queue is full, and when its peer is silent or restarts. Roles must therefore resend messages too. A role
+ * holds off as long as the link is still delivering the message and the peer is answering. Use this interface only on
+ * the event loop's thread.
  */
 public interface Links {
 

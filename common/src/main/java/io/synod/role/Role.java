@@ -7,8 +7,9 @@ import io.synod.protocol.message.Message;
 /**
  * A deterministic, single-threaded state machine. The node's event loop calls all methods, from one thread at a time.
  * Each iteration of that loop is called a round. Times are monotonic nanoseconds from an arbitrary origin, and never
- * fall from one call to the next. A role records its writes, messages and outputs in {@code effects}. If a call throws,
- * a rule is broken: the node stops, and does not carry out the effects that are still pending.
+ * decrease from one call to the next. A role records its writes, messages and outputs in {@code effects}. An exception
+ * from any call means that a rule was broken: the node stops, and does not carry out the effects that are still
+ * pending.
  */
 public interface Role {
 
@@ -47,8 +48,8 @@ public interface Role {
 
     /**
      * Called when the store begins to lag too far behind the writes, and again when it has caught up. The call comes at
-     * the end of a round of the event loop. While the store lags, a role refuses requests that would cause more writes,
-     * and does so before it changes any of its state (rule L2).
+     * the end of a round of the event loop. While the store lags, a role refuses requests that would cause more writes.
+     * It must refuse them before it changes any of its state (rule L2).
      */
     default void onBacklog(boolean backlogged) {}
 

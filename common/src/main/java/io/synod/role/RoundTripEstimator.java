@@ -14,8 +14,8 @@ public final class RoundTripEstimator {
     private long rttvarNanos;
 
     /**
-     * Begins without an estimate, and weights samples as the RFC recommends: by an eighth in SRTT, and by a quarter in
-     * RTTVAR.
+     * Creates an estimator that has no initial estimate. It weights samples as the RFC recommends: by an eighth in
+     * SRTT, and by a quarter in RTTVAR.
      */
     public RoundTripEstimator() {
         this.srttDivisor = 8;
@@ -23,7 +23,7 @@ public final class RoundTripEstimator {
     }
 
     /**
-     * Begins with an estimate.
+     * Creates an estimator with an initial estimate.
      *
      * @param srttDivisor a sample has the weight 1 / srttDivisor in SRTT
      * @param rttvarDivisor a sample has the weight 1 / rttvarDivisor in RTTVAR

@@ -8,7 +8,7 @@ import java.util.List;
 public sealed interface AppendOutcome {
 
     /**
-     * The append was decided, was refused, or has an unknown outcome, just like a single value. If it was decided,
+     * The append has one of the outcomes that a single value can have: decided, refused or unknown. If it was decided,
      * {@code outcome} gives the position at which it begins. A conflict is reported as {@link Conflicting} instead.
      */
     record Submitted(ValueOutcome outcome) implements AppendOutcome {}
@@ -23,7 +23,7 @@ public sealed interface AppendOutcome {
     record Conflicting(LogId log, List<Conflict> conflicts) implements AppendOutcome {}
 
     /**
-     * A condition that failed, or a consumer that could not be moved.
+     * A condition that failed, or a consumer whose stored position could not be updated.
      *
      * @param actual for a stream, the position of the stream's first value at or after {@code expected}. For a
      *     consumer, the consumer's position, or {@link Place#NOWHERE} if the consumer does not exist
@@ -40,7 +40,7 @@ public sealed interface AppendOutcome {
     enum Obstacle {
         /** The cluster has not been upgraded to support streams (rule T12). */
         NOT_UPGRADED,
-        /** A condition names a position that retention has dropped from the log (rule T6). */
+        /** A condition names a position that the log no longer retains (rule T6). */
         GONE,
         /** A position in the append belongs to another log (rule T11). */
         OTHER_LOG,

@@ -6,7 +6,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Limits the total number of bytes that several threads hold. While the budget is not used up, taking bytes from it
+ * Limits the total number of bytes that several threads hold. As long as some budget is left, taking bytes from it
  * costs one atomic operation. Thread-safe.
  */
 public final class ByteBudget {

@@ -29,8 +29,8 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * The longest time for which one turn may delay the next. Without this limit, commands that wait for a leader would
-     * hold up the queries behind them, which need no leader.
+     * The longest time for which one turn may delay the next. Queries need no leader. Without this limit, they would
+     * still be held up by commands that are waiting for one.
      */
     private static final long TURN_MILLIS_MAX = 10;
 
@@ -55,7 +55,7 @@ public final class CallBatcher<V> {
     private boolean asked;
 
     /**
-     * @param question asks the question that serves all waiting queries, without blocking
+     * @param question sends the one request that serves all waiting queries; it must not block
      * @param flush is run after the commands of each turn, and before any command of the next turn
      */
     public CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush) {
@@ -118,8 +118,8 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * Returns the gathering turn, an empty turn during which calls accumulate until {@link #begin} ends it. Starts such
-     * a turn if no turn is in progress. Returns null if a turn with calls is in progress.
+     * Returns the gathering turn, and starts one if no turn is in progress. A gathering turn sends nothing; it only
+     * lets calls accumulate until {@link #begin} ends it. Returns null if a turn with calls is in progress.
      */
     private @Nullable Turn gather() {
         if (current == null) {
@@ -198,7 +198,7 @@ public final class CallBatcher<V> {
         }
         if (isAnyWaiting()) {
             // Give the callers who just got their outcomes time to join the next turn. To do so, end this turn on a new
-            // thread, which is scheduled after them.
+            // thread, which is scheduled after those callers.
             Thread.startVirtualThread(() -> turn.complete(null));
         } else {
             turn.complete(null);

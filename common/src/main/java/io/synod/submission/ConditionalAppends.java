@@ -21,29 +21,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Submits atomic appends, and finds out the reason when an append is refused. Learners check the conditions of an
- * append against a table that holds only the most recently written streams. So a condition with an old position may
- * fail although its stream is unchanged. This class then submits the append again with a newer position (rule T6).
- * Thread-safe.
+ * append against a table that holds only the most recently written streams. If a stream has dropped out of that table,
+ * a condition with an old position may fail although the stream is unchanged. This class then submits the append again
+ * with a newer position (rule T6). Thread-safe.
  */
 public final class ConditionalAppends {
 
     /**
-     * The first byte of the key that is generated for an append without an idempotency key. Users' keys are printable,
-     * so they cannot collide with a generated key.
+     * The first byte of a generated key. An append gets a generated key if it has no idempotency key. Users' keys are
+     * printable, so they cannot collide with a generated key.
      */
     private static final byte NO_KEY = 2;
 
     /**
-     * How long after a decided append the client may assume that the log's id is unchanged. A restore from a backup
-     * changes the id, but takes longer than this.
+     * After an append is decided, the client assumes for this long that the log's id has not changed. A restore from a
+     * backup changes the id, but takes longer than this.
      */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final int EXPLAINING_BYTES_MAX = 64 << 20;
 
     /**
-     * The memory overhead of a refused append while a thread asks a learner for the reason. It counts against
-     * {@link #EXPLAINING_BYTES_MAX}, together with the size of the append's values.
+     * The extra memory that a refused append takes up while a thread asks a learner why it was refused. It counts
+     * against {@link #EXPLAINING_BYTES_MAX}, together with the size of the append's values.
      */
     private static final int EXPLAINING_OVERHEAD_BYTES = 16 << 10;
 
@@ -60,7 +60,7 @@ public final class ConditionalAppends {
     private final AtomicLong numbers = new AtomicLong();
 
     /**
-     * The log for which learners have confirmed that it supports streams; null before the first confirmation. It is
+     * The log that is known to support streams, as confirmed by learners; null before the first confirmation. It is
      * {@link LogId#UNKNOWN} if the confirmation came before the submitter knew its log's id.
      */
     private volatile @Nullable LogId supported;
@@ -121,11 +121,12 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Submits an append. The call may block until the submitter has room, and while it waits for learners.
+     * Submits an append. The call may block while it waits for room in the submitter, or for answers from learners.
      *
      * <p>The first call asks the learners whether they support streams, as does the first call after the log has
      * changed. If the caller names a {@code log}, a learner is also asked whether that is still the cluster's log. This
-     * question is skipped if the submitter writes to that log and had an append decided in the last two seconds.
+     * question is skipped if the submitter writes to that log and one of its appends was decided in the last two
+     * seconds.
      *
      * @param key the idempotency key; null if and only if {@link AtomicAppend#hasKey} is false
      * @param log the log that the append's positions belong to; {@link LogId#UNKNOWN} stands for the present log
@@ -176,8 +177,8 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Starts a thread that finds out why an append was refused. The thread keeps the append in memory, where the
-     * submitter's limit no longer covers it, so these threads have a memory limit of their own.
+     * Starts a thread that finds out why an append was refused. The thread keeps the append in memory, but the append
+     * no longer counts against the submitter's memory limit. These threads therefore have a memory limit of their own.
      */
     private void explainSoon(AtomicAppend append, @Nullable Bytes key, LogId log, long endNanos,
             Consumer<AppendOutcome> outcome) {
@@ -207,9 +208,9 @@ public final class ConditionalAppends {
             } else if (key == null) {
                 outcome.accept(conflicting);
             } else {
-                // The conflict may have been caused by a duplicate of this append (same key) that succeeded after this
-                // attempt was refused. To find out, submit the append once more: learners check the key before the
-                // conditions, and would recognize the duplicate (rules T4, T7).
+                // A duplicate of this append (same key) may have succeeded after this attempt was refused, and so may
+                // have caused the conflict that the learner found. To find out, submit the append once more: learners
+                // check the key before the conditions, and would recognize the duplicate (rules T4, T7).
                 submitter.submit(append.toBytes(), key, result -> outcome
                         .accept(isConflict(result) ? conflicting
                                 : new AppendOutcome.Submitted(result)));
@@ -242,8 +243,8 @@ public final class ConditionalAppends {
     }
 
     /**
-     * Returns a copy of the append with updated conditions. Each condition advances to the position up to which a
-     * learner found its stream unchanged.
+     * Returns a copy of the append with updated conditions. A learner has found each stream unchanged up to some
+     * position, and the stream's condition now names that position.
      */
     private static AtomicAppend renewed(AtomicAppend append, AppendFindings findings, long endNanos)
             throws StreamCalls.ImpossibleException {

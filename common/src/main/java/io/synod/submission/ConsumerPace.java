@@ -5,10 +5,10 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Decides when an idle consumer should store its position. A consumer is idle while it searches the log and finds no
- * values of its streams. It must still store its position now and then. Otherwise retention would drop the part of the
- * log that the stored position points to, and the consumer would seem to lag. But storing a position (a move) adds an
- * instance to the log, and that instance makes the other idle consumers lag again. So this class spaces the moves out,
- * to keep idle consumers from triggering each other's moves in a rapid cycle. Not thread-safe.
+ * values of its streams. It must still store its position now and then. Otherwise the consumer would seem to lag, and
+ * its stored position would eventually point to a part of the log that is no longer retained. But storing a position (a
+ * move) adds an instance to the log, and that instance makes the other idle consumers lag again. So this class spaces
+ * the moves out, to keep idle consumers from triggering each other's moves in a rapid cycle. Not thread-safe.
  */
 public final class ConsumerPace {
 
@@ -19,8 +19,8 @@ public final class ConsumerPace {
     private static final long FEW_INSTANCES = 64;
     /**
      * A lag of more than this many instances counts as large. An idle consumer with a large lag waits only for
-     * {@link #WAIT_NANOS_MIN} before it stores a new position. The threshold is high enough that idle consumers cannot
-     * push each other over it just by storing their positions.
+     * {@link #WAIT_NANOS_MIN} before it stores a new position. Each stored position adds an instance to the log, but
+     * the threshold is so high that these instances alone cannot make a lag large.
      */
     private static final long MANY_INSTANCES = 2L * StreamLimits.CONSUMERS_MAX;
     private static final long QUIET_NANOS = TimeUnit.HOURS.toNanos(1);
@@ -47,7 +47,8 @@ public final class ConsumerPace {
 
     /**
      * Records that the consumer has stored its position. While the consumer is idle, each call doubles the wait before
-     * the position is stored again. That wait grows to at most a minute.
+     * the position is stored again. That wait grows to at most a minute, and applies while the consumer's lag is
+     * neither small nor large.
      *
      * @param isIdle whether the consumer has found no value since it last stored its position
      */

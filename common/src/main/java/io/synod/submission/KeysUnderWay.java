@@ -22,8 +22,8 @@ final class KeysUnderWay {
     private final Map<Digest, Value> byKey = new HashMap<>();
 
     /**
-     * Handles a request if an outstanding value has the same key, and otherwise returns false. The request shares that
-     * value's outcome if the two values are equal, and is refused if they differ.
+     * Handles a request whose key is already in use by an outstanding value. Returns false if the key is not in use.
+     * The request shares the outstanding value's outcome if the two values are equal, and is refused if they differ.
      */
     boolean join(ValueKey key, Consumer<ValueOutcome> outcome) {
         Value first = byKey.get(key.digest());

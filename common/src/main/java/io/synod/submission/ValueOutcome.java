@@ -18,7 +18,7 @@ public sealed interface ValueOutcome {
     record Decided(LogId log, long instance, int index) implements ValueOutcome {}
 
     /**
-     * The value is certainly not delivered, and never will be.
+     * The value was definitely not delivered, and never will be.
      *
      * @param detail why the node ended, for {@link RefusalReason#NOT_RUNNING}; otherwise empty
      */
@@ -36,8 +36,9 @@ public sealed interface ValueOutcome {
     record NodeFailed(String why) implements ValueOutcome {}
 
     /**
-     * Returns the outcome of the value that comes {@code values} places after this outcome's value. Both values must
-     * belong to the same range of consecutive values, whose outcomes differ only in the index or number.
+     * Returns the outcome of a later value in the same range of consecutive values. For example, {@code further(2)}
+     * turns a decided outcome with index 5 into one with index 7. Within a range, outcomes differ only in their index
+     * or number.
      */
     default ValueOutcome further(int values) {
         if (this instanceof Decided(LogId log, long instance, int index) && index >= 0) {

@@ -35,8 +35,8 @@ public final class ValueSubmissions implements OutputSink {
     /** The maximum number of calls of {@code submit} that may wait for the event loop to take their values. */
     private static final int WAITING_MAX = 1 << 17;
     /**
-     * The client's lane (an ordered sequence of values with its own session) that carries all values. All threads use
-     * the same lane, so that their values can share log entries and datagrams.
+     * The client's lane that carries all values. A lane is an ordered sequence of values with its own session. All
+     * threads use the same lane, so that their values can share log entries and datagrams.
      */
     private static final int LANE = 0;
     private static final ValueOutcome QUEUE_FULL = new ValueOutcome.Refused(RefusalReason.QUEUE_FULL);
@@ -89,8 +89,8 @@ public final class ValueSubmissions implements OutputSink {
     }
 
     /**
-     * A call without idempotency keys whose values the client has taken. {@code told} counts the values whose outcomes
-     * the caller has already received.
+     * A call whose values the client has taken. The values have no idempotency keys. {@code told} counts the values
+     * whose outcomes the caller has already received.
      */
     private static final class Pending {
         private final long serial;
@@ -157,7 +157,7 @@ public final class ValueSubmissions implements OutputSink {
     }
 
     /**
-     * Submits values in their order. Values without keys are normally taken by the client all together or not at all.
+     * Submits values in their order. If the values have no keys, the client normally takes either all of them or none.
      * But if a value is too large, that value is refused, and the other values are submitted one by one.
      *
      * @param values one or more values; neither the list nor the values may be changed afterwards
@@ -251,7 +251,8 @@ public final class ValueSubmissions implements OutputSink {
             } while (waiting.addAndGet(-taken) > 0);
         } catch (RuntimeException | Error e) {
             // The exception ends the event loop, and end() then gives an outcome to all queued and outstanding values.
-            // It would miss the values that have left the queue but are not outstanding yet, so fail them here.
+            // But end() would miss the values that have left the queue and have not been taken by the client yet, so
+            // fail those values here.
             ValueOutcome failed = new ValueOutcome.NodeFailed(e.toString());
             unkeyed.forEach(arrival -> arrival.tellUnhandled(failed));
             if (next != null) {
