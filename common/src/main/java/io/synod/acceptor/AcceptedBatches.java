@@ -133,11 +133,11 @@ final class AcceptedBatches {
 
     /**
      * Returns whether there is room for a batch. The limits are looser at or below the highest accepted instance, so
-     * that gaps can be filled. A gap would stop the learners, so nothing could be trimmed, and there would never be
-     * room again.
+     * that gaps can be filled. Learners cannot deliver past a gap, and only delivered instances are trimmed. So a full
+     * acceptor that refused to fill a gap might never have room again.
      *
-     * <p>A batch for such an instance may exceed the byte limit by a quarter. The instance limit does not apply to it,
-     * because a change of members can put the highest instance beyond that limit.
+     * <p>A batch at or below the highest accepted instance may exceed the byte limit by a quarter. The instance limit
+     * does not apply to it, because a change of members can put the highest instance beyond that limit.
      */
     boolean hasRoom(long instance, int batchBytes) {
         boolean isNew = instance > highest;
@@ -173,8 +173,8 @@ final class AcceptedBatches {
     }
 
     /**
-     * Returns how full the acceptor is. That is the used share of the instance limit or of the byte limit, whichever
-     * share is larger. At 1 the acceptor refuses new instances.
+     * Returns how full the acceptor is. The result is a fraction of the instance limit or of the byte limit, whichever
+     * fraction is larger. At 1 the acceptor refuses new instances.
      */
     double used() {
         double used = Math.max((double) (highest - base()) / instancesMax, (double) pages.bytes() / bytesMax);
@@ -188,7 +188,7 @@ final class AcceptedBatches {
 
     /**
      * Returns the instance up to which the acceptor must trim in order to be at most half full. If the disk is low on
-     * space or nearly full, that is the highest instance.
+     * space or nearly full, the result is the highest accepted instance.
      */
     long halfFullPoint() {
         if (diskNearlyFull || diskLow) {

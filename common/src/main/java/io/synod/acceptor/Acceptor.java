@@ -44,12 +44,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The acceptor of <i>Paxos Made Simple</i>, section 2.2, for a log of instances. One promise covers all instances, and
  * each instance keeps only the batch that was accepted at the highest ballot. This class implements rules S1, S3, S5,
- * S9 and S10 of {@code docs/protocol.md}. Rule S2 follows from the type of each message (see
- * {@link io.synod.role.Durability}).
+ * S9 and S10 of {@code docs/protocol.md}. Rule S2 is enforced outside this class: a message's type determines whether
+ * the message must wait until earlier writes are durable (see {@link io.synod.role.Durability}).
  *
  * <p>{@link LogFormation} decides whether the acceptor votes. {@link AcceptedBatches} holds the accepted batches, and
  * {@link PromisePages} reports them to proposers. {@link Registrations} knows which nodes get the votes.
- * {@link Trimming} drops the instances that learners hold.
+ * {@link Trimming} drops the instances that learners have stored durably.
  */
 public class Acceptor implements Role {
 
@@ -228,9 +228,9 @@ public class Acceptor implements Role {
     }
 
     /**
-     * Returns the instance from which this acceptor is known to vote with its present store. That is the start of the
-     * previous membership if it names the store, and otherwise the start of the newest membership. Returns 1 if the
-     * members have never changed.
+     * Returns the instance from which this acceptor is known to vote with its present store. If the previous membership
+     * names the store, the result is that membership's first instance. Otherwise it is the newest membership's first
+     * instance. Returns 1 if the members have never changed.
      */
     private long firstInstance(Memberships known) {
         Membership previous = known.previous();
@@ -302,8 +302,8 @@ public class Acceptor implements Role {
                 counters.promises++;
                 promise(ballot, effects);
                 // Only the first prepare of a ballot counts as contact with a leader. A candidate that hears no answers
-                // keeps repeating its prepare. If the repeats counted, it would look like a live leader, and no other
-                // proposer would campaign.
+                // keeps repeating its prepare. If the repeats counted, the candidate would look like a live leader, and
+                // no other proposer would campaign.
                 leader.promised(ballot, nowNanos);
                 // Send the clock reading now. Otherwise a proposer that has just started would lead before it knows the
                 // log's time, and its first values would get no timestamp.
@@ -461,8 +461,8 @@ public class Acceptor implements Role {
             return;
         }
         counters.repeats++;
-        // Ignore a request for envelopes (batches without their values) if the protocol level has no links. Such a
-        // level has no envelopes either.
+        // Ignore a request for envelopes (batches without their values) below the protocol level Levels.LINKS, because
+        // lower levels have no envelopes. Send whole batches instead.
         ResendRequest served = hasLinks() ? request
                 : new ResendRequest(request.first(), request.last(), request.values());
         int bytesMax = Math.max(settings.replyBytesMax(), hasLinks() ? PACED_REPLY_BYTES : 0);
@@ -521,8 +521,8 @@ public class Acceptor implements Role {
     }
 
     /**
-     * If this log continues a former log, trims the instances that it takes over from that log. Those instances are
-     * already decided and learners hold them, so no proposer may propose in them.
+     * Trims the instances that this log took over from a former log, if there are any. Those instances are already
+     * decided and learners hold them, so no proposer may propose in them.
      */
     private void takeOver(@Nullable Memberships formed, Effects effects) {
         long trimmed = formed == null ? 0 : rules.trimmedAtStart(formed.takenOver(), firstInstance(formed));
@@ -562,7 +562,7 @@ public class Acceptor implements Role {
      * Tells the acceptor to rejoin the cluster. This is meant for an acceptor that lost its store and so does not vote.
      * The call changes nothing if the acceptor is already rejoining.
      *
-     * @return the reason why the acceptor cannot rejoin; null if it rejoins
+     * @return the reason why the acceptor cannot rejoin; null if it is now rejoining
      */
     public @Nullable String rejoin(long nowNanos, Effects effects) {
         String obstacle = rejoinView().stage() == RejoinView.Stage.ADMITTED ? null : formation.rejoin(effects);

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks an acceptor's state, apart from its batches, by following its writes. Most of that state may only rise
+ * Follows an acceptor's writes to keep track of all its state except the batches. Most of that state may only rise
  * (like the promise) or be set once (like the log id). A write that no correct acceptor could have made, such as a
  * lower promise, causes an exception. Not thread-safe.
  */

@@ -54,7 +54,8 @@ public record AcceptorRecovery(
     }
 
     /**
-     * Throws unless a stored instance lies above {@code below}, and its ballot is at most the promised ballot.
+     * Checks that a stored instance lies above {@code below} and that its ballot is at most the promised ballot. Throws
+     * if either check fails.
      *
      * @param below the previous stored instance, or the trim point
      */

@@ -41,7 +41,8 @@ class AcceptorRules {
     /**
      * Returns an acceptor's initial trim point: the last instance that the acceptor's log took over from a former log.
      * An acceptor that joins later never votes below {@code first} (rule M8), but it must not treat the earlier
-     * instances as trimmed. Other nodes would conclude that learners hold those instances, which may not be true yet.
+     * instances as trimmed. If it did, other nodes would conclude that learners hold those instances, which may not be
+     * true yet.
      *
      * @param takenOver the last instance that was taken over, 0 for none
      * @param first the first instance that the acceptor votes in
@@ -59,9 +60,9 @@ class AcceptorRules {
     }
 
     /**
-     * Returns the last instance that a promise page covers. The proposer concludes that the acceptor accepted nothing
-     * in a covered instance that has no entry. So the page may cover only the instances that were examined while it was
-     * built (rule S4).
+     * Returns the last instance that a promise page covers. If the page covers an instance but has no entry for it, the
+     * proposer concludes that the acceptor accepted nothing there. So the page may cover only the instances that the
+     * acceptor has actually examined (rule S4).
      */
     long coveredThrough(long collectedThrough, long highestAccepted) {
         return collectedThrough >= highestAccepted ? PromisePage.NOTHING_ABOVE : collectedThrough;
@@ -76,17 +77,18 @@ class AcceptorRules {
     }
 
     /**
-     * Returns whether a trim may go ahead with fewer learners than the trim quorum. That is allowed only if the
-     * acceptor is nearly full (rule S9).
+     * Returns whether lack of room justifies a trim with fewer learners than the trim quorum. It does if the acceptor
+     * is nearly full (rule S9).
      */
     boolean mayTrimByMin(boolean nearlyFull) {
         return nearlyFull;
     }
 
     /**
-     * Returns how many learners must hold an instance from before the last change of members, so that it can be
-     * trimmed. The next change has to wait for this trim, so the trim quorum is capped at the number of learners that
-     * are heard. The result is never below the smaller trim quorum {@code min} (rules S9, M22).
+     * Returns the trim quorum for the instances from before the last change of members. The next change has to wait
+     * until those instances are trimmed. To keep silent learners from blocking it, the quorum is capped at the number
+     * of learners that were heard recently. The result is never below the smaller trim quorum {@code min}
+     * (rules S9, M22).
      *
      * @param heard how many learners were heard recently, that is, within {@link AcceptorSettings#leaseNanos}
      */
@@ -112,7 +114,8 @@ class AcceptorRules {
 
     /**
      * Returns whether an acceptor may tell a learner which instance a linearizable read must wait for. Only a voting
-     * acceptor may, because any other acceptor may have lost batches that it had accepted (rule M13).
+     * acceptor is allowed to answer, because a non-voting acceptor might have lost batches that it had accepted
+     * (rule M13).
      */
     boolean answersReads(AcceptorBeacon.Status status) {
         return status == AcceptorBeacon.Status.VOTING;

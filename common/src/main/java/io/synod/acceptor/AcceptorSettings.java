@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param id the acceptor's id, from 0
  * @param layout which roles the cluster has
  * @param quorums the quorum sizes, for as many acceptors as the layout has
- * @param trimQuorum how many configured learners must hold an instance durably before it may be trimmed; 0 only if
- *     there are no learners, and then nothing is ever trimmed
+ * @param trimQuorum how many configured learners must hold an instance durably before it may be trimmed; 0 is allowed
+ *     only if there are no learners, in which case nothing is ever trimmed
  * @param trimMin the smaller trim quorum, which is enough if the acceptor is nearly full or members have changed
  * @param heartbeatIntervalNanos how often the acceptor sends beacons, and how often it repeats its requests to form the
  *     log
  * @param leaseNanos how long a learner stays registered unless it renews its registration
  * @param clientsMax how many clients may be registered at a time; configured learners are not counted
- * @param datagramBytesMax the size of the largest datagram, header included; each page of a promise is cut to this size
+ * @param datagramBytesMax the size of the largest datagram, header included; a promise is split into pages of this size
  * @param promisePagesMax the maximum number of pages that are sent in answer to one prepare
  * @param resendInstancesMax how many instances one resend request covers, at most
  * @param replyBytesMax the byte limit of the answer to one prepare or resend request; the message that crosses this

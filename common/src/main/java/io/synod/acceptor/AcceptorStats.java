@@ -13,8 +13,8 @@ package io.synod.acceptor;
  * @param misdirected messages dropped because their ballot is not the sender's own, or because the sender may not send
  *     them
  * @param foreign messages dropped because they belong to another log
- * @param notVoting messages that were refused or dropped because this acceptor did not vote, either at all or in the
- *     message's instance
+ * @param notVoting messages that were refused or dropped because this acceptor was not voting, or was not a member for
+ *     the message's instance
  * @param unregistered client registrations dropped because the table of clients is full
  */
 public record AcceptorStats(

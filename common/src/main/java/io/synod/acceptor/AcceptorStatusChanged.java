@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 public record AcceptorStatusChanged(AcceptorBeacon.Status status, String reason, RejoinRemedy remedy)
         implements Output {
 
-    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    /**
+     * This method and {@code hashCode} are explicit, because the JVM links a record's generated methods on first use,
+     * which slows a node's start.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof AcceptorStatusChanged that && status == that.status && reason.equals(that.reason)

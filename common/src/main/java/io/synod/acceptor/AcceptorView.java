@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param trimExcluded the ids of learners that it does not wait for when it trims, by rising id
  * @param leftOut the ids of learners that lack trimmed instances and must take them from another learner, by rising id
  * @param held the instance up to which each configured learner has reported its log to be durable, by learner id
- * @param highestInstance the highest instance in which it has accepted a batch
+ * @param highestInstance the highest instance in which it has accepted a batch, or the trim point if that is higher
  * @param storedInstances how many instances it stores
  * @param storedBytes how many bytes the stored instances take
  * @param used how full the acceptor is, as a share of its storage limits; at 1 or more it refuses new instances

@@ -38,7 +38,7 @@ final class BatchMemory {
     /** How many batches have been removed from {@link #newest}. */
     private long gone;
 
-    /** Caches the batches of the last read from the store, except those that were already in memory. */
+    /** Caches the batches that were most recently read from the store, except those that were already in memory. */
     private final TreeMap<Long, Accepted> readLast = new TreeMap<>();
 
     private long roundBytesLeft = ROUND_BYTES_MAX;

@@ -24,9 +24,9 @@ final class LeaderContact {
     }
 
     /**
-     * Records a promise to a candidate. The candidate cannot lead before the promise is durable, so the acceptor begins
-     * to measure the candidate's silence only then. Otherwise, if a sync took longer than the leader timeout, rivals
-     * would preempt every candidate.
+     * Records a promise to a candidate. The acceptor starts measuring the candidate's silence only once the promise is
+     * durable, because the candidate cannot lead any earlier. Otherwise, if a sync took longer than the leader timeout,
+     * rivals would preempt every candidate.
      */
     void promised(Ballot candidate, long nowNanos) {
         heardFrom(candidate, nowNanos);

@@ -49,8 +49,9 @@ final class LearnerReports {
 
     /**
      * Records a learner's report. If the learner's storage id has changed, its earlier reports no longer count. A
-     * delayed report about a former store is ignored. Such a report comes from the same incarnation, but its storage id
-     * has a lower {@linkplain StorageId#generation() generation}.
+     * delayed report about a former store is ignored. Such a report comes from the same incarnation (run of the
+     * learner's process) as the recorded report, but its storage id has a lower
+     * {@linkplain StorageId#generation() generation}.
      */
     void report(int learner, long incarnation, StorageId storageId, long durableThrough) {
         if (incarnations[learner] == incarnation && storageId.generation() < storageIds[learner].generation()) {

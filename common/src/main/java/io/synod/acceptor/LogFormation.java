@@ -82,8 +82,7 @@ final class LogFormation {
     private Status status = Status.FORMING;
     private LogId logId = LogId.UNKNOWN;
     /**
-     * The log from which a learner claims to have delivered instances. This field is set only while the status is
-     * FORMING.
+     * The log whose instances a learner says it has delivered. This field is set only while the status is FORMING.
      */
     private LogId deliveredLog = LogId.UNKNOWN;
     private String deliveredBy = "";
@@ -161,8 +160,8 @@ final class LogFormation {
 
     /**
      * Sends a {@link Form} to each other acceptor that does not agree on the log yet. An acceptor that has lost its
-     * store also keeps sending, until it receives the memberships. They tell it whether its new store is already a
-     * member.
+     * store also keeps sending, until it receives the memberships. The memberships show whether its new store is
+     * already a member.
      *
      * @param nodes the nodes of all acceptors, by id
      */
@@ -203,8 +202,8 @@ final class LogFormation {
     }
 
     /**
-     * Records that a configured learner has delivered instances of a log. If that is another log, either the learner or
-     * the acceptors have the wrong stores.
+     * Records that a configured learner has delivered instances of a log. If it is not this acceptor's log, either the
+     * learner or the acceptors have the wrong stores.
      *
      * <p>If only a minority of the learners name another log, those learners are wrong and must refuse to run. If a
      * majority do, the acceptors must all have lost their stores and then formed a new log, so this acceptor stops
@@ -366,8 +365,8 @@ final class LogFormation {
     }
 
     /**
-     * Whether this acceptor does not vote for the sole reason that it lost its former store. A change of members can
-     * then admit its new store.
+     * Whether the loss of its former store is all that keeps this acceptor from voting. A change of members can then
+     * admit its new store.
      */
     private boolean isReplaceable() {
         return (status == Status.OUT || status == Status.REJOINING) && !storageFailed && !outForLearners
@@ -408,10 +407,10 @@ final class LogFormation {
     }
 
     /**
-     * Starts rejoining. The acceptor's beacons then carry the status REJOINING, which asks the leader for a change of
-     * members that replaces the lost store with the new store. A second call changes nothing.
+     * Starts rejoining. The acceptor's beacons then carry the status REJOINING. This status asks the leader to replace
+     * the lost store with the new one through a change of members. A second call changes nothing.
      *
-     * @return the reason why the acceptor cannot rejoin; null if it rejoins
+     * @return the reason why the acceptor cannot rejoin; null if it is now rejoining
      */
     @Nullable
     String rejoin(Effects effects) {

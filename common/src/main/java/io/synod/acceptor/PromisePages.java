@@ -58,8 +58,8 @@ final class PromisePages {
     }
 
     /**
-     * Collects the entries of the page that begins at an instance. The first entry is taken whatever its size, so a
-     * batch larger than a datagram gets a page of its own, which is sent in fragments.
+     * Collects the entries of the page that begins at an instance. The first entry is always included, however large it
+     * is. A batch larger than a datagram therefore gets a page of its own, and that page is sent in fragments.
      *
      * @param from the first instance of the page
      * @param entries receives the accepted batches, by rising instance

@@ -108,7 +108,7 @@ final class Registrations {
         }
     }
 
-    /** Removes the sender's registration, but only if the same incarnation of the sender made it. */
+    /** Removes the sender's registration, but only if the sender's incarnation is the one that registered. */
     void deregister(Sender from) {
         Registration registration = byNode.get(from.node());
         if (registration != null && registration.incarnation() == from.incarnation()) {

@@ -14,8 +14,9 @@ public enum RejoinRemedy {
     /** Stop the acceptor, empty its directory, start it again, and then tell it to rejoin. */
     EMPTY_AND_REJOIN,
     /**
-     * Recover the cluster with {@code synod recover}. Rejoining is impossible, because it takes a change of members.
-     * The phase-2 quorum consists of all acceptors, so no change can be decided without the lost store.
+     * Recover the cluster with {@code synod recover}. This remedy applies if the phase-2 quorum consists of all
+     * acceptors. Rejoining is then impossible: it requires a change of members, and nothing can be decided without the
+     * lost store.
      */
     NEW_CLUSTER
 }

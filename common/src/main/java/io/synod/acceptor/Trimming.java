@@ -16,7 +16,7 @@ import java.util.List;
 /**
  * Drops the instances that learners ask to trim. An instance is dropped only if enough learners (the <i>trim
  * quorum</i>) hold it durably. A smaller quorum is enough if the acceptor is nearly full, or if members have changed.
- * So learners that are down or slow cannot stop the cluster (rule S9).
+ * The smaller quorum keeps slow or dead learners from stopping the cluster (rule S9).
  */
 final class Trimming {
 
@@ -120,8 +120,8 @@ final class Trimming {
         }
         if (rules.mayTrimByMin(accepted.isNearlyFull())) {
             long most = rules.trimBound(reports.asked(), reports.durableAt(settings.trimMin()));
-            // Trim only until half of the room is free, so that slower learners can still fetch the remaining instances
-            // from this acceptor.
+            // Trim only until the acceptor is half full, so that slower learners can still fetch the remaining
+            // instances from this acceptor.
             to = most <= accepted.trimPoint() ? to : Math.max(to, Math.min(most, accepted.halfFullPoint()));
         }
         if (to > accepted.trimPoint()) {

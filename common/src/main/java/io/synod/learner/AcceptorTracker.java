@@ -45,8 +45,8 @@ final class AcceptorTracker {
         boolean registered;
         long spokeNanos;
         /**
-         * Since when this acceptor has failed to vote while others voted; {@link #NEVER} if no other acceptor has voted
-         * since its last vote.
+         * The time of the first vote that another acceptor cast after this acceptor's last vote; {@link #NEVER} if no
+         * other acceptor has voted since.
          */
         long missedSinceNanos = NEVER;
         long registerSentNanos;
@@ -65,8 +65,9 @@ final class AcceptorTracker {
     /** The highest watermark in the heartbeats that leaders of this learner's log have sent. */
     private long heartbeatWatermark;
     /**
-     * The highest trim point of the acceptors outside the membership that decides the next instance. A learner that is
-     * behind may hear only such acceptors, so only they can tell it that its next instance is trimmed.
+     * The highest trim point that non-member acceptors have reported. Here the members are the acceptors that decide
+     * this learner's next instance. A learner that has missed a change of members may hear only from non-members. Their
+     * trim points are then its only way to find out that its next instance is trimmed.
      */
     private long trimmedElsewhere;
     private long votedNanos;
@@ -74,8 +75,8 @@ final class AcceptorTracker {
     private boolean started;
     private boolean envelopes;
     /**
-     * The message that lists a client's sessions, and is sent after each registration; null until {@link #nameSessions}
-     * is called.
+     * The list of a client's sessions, which is sent after each registration. It is null until {@link #nameSessions} is
+     * called.
      */
     private @Nullable OwnSessions ownSessions;
 
@@ -128,7 +129,7 @@ final class AcceptorTracker {
 
     /**
      * Sets whether to ask for envelopes (batches without the bytes of their values) instead of whole batches. If the
-     * choice has changed, the learner registers again at once at the acceptor that sends the batches.
+     * choice has changed, the learner immediately renews its registration with the acceptor that sends the batches.
      */
     void askForEnvelopes(boolean wanted, long nowNanos) {
         if (wanted != envelopes) {
@@ -186,14 +187,14 @@ final class AcceptorTracker {
         return isOfLog(acceptor) ? states[acceptor].trimPoint : 0;
     }
 
-    /** Records the trim point of an acceptor outside the membership that decides the next instance. */
+    /** Records the trim point of an acceptor that is not in the next instance's membership. */
     void onTrimmedElsewhere(LogId log, long named) {
         if (log.isKnown() && log.equals(logId)) {
             trimmedElsewhere = Math.max(trimmedElsewhere, named);
         }
     }
 
-    /** The highest trim point of the acceptors outside the membership that decides the next instance. */
+    /** The highest trim point among the acceptors that are not in the next instance's membership. */
     long trimmedElsewhere() {
         return trimmedElsewhere;
     }
@@ -429,8 +430,9 @@ final class AcceptorTracker {
     }
 
     /**
-     * Returns whether a lagging source may just be busy sending a large batch, whose vote arrives with the batch.
-     * Another source would send the same bytes again over the same line.
+     * Returns whether the source's votes may be late only because it is still sending a large batch. A vote travels
+     * with its batch. Switching to another source would not help, because the same bytes would have to cross the
+     * learner's network connection again.
      */
     private boolean isBatchArriving(Links links, long nowNanos) {
         return nowNanos - states[source].missedSinceNanos <= ARRIVING_NANOS_MAX

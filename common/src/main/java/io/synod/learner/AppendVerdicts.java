@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the <i>verdicts</i> of recent atomic appends to streams. A verdict says whether the append succeeded.
- * Clients may ask for these verdicts. Verdicts are not stored in snapshots, so a learner may not know the verdict of an
- * append.
+ * Clients may ask for these verdicts. Verdicts are not stored in snapshots, so a learner that starts from a snapshot
+ * does not know the earlier verdicts.
  */
 final class AppendVerdicts {
 

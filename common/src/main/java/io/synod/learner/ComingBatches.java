@@ -5,9 +5,9 @@ import io.synod.role.LinkState;
 import io.synod.role.Links;
 
 /**
- * Estimates how long a missing batch may still be on its way over a link. Requesting the batch during that time would
- * only make another acceptor send the same bytes, because a link resends lost fragments itself and keeps messages in
- * order.
+ * Estimates how long a missing batch may still be on its way over a link. A link resends lost fragments itself and
+ * keeps messages in order, so the batch should arrive without a request. Requesting it during that time would only make
+ * another acceptor send the same bytes.
  */
 final class ComingBatches {
 

@@ -26,8 +26,8 @@ final class DeliveredChanges {
 
     /**
      * Applies the collected changes to the known memberships and returns the result. Each applied change is removed
-     * from the collection. A change is skipped if it was decided before the newest membership took effect. Such a
-     * change is either void (it never takes effect), or was taken over from a former log (rule M9).
+     * from the collection. A change is skipped if it was decided before the newest membership took effect. A skipped
+     * change is already known, is void (it never takes effect), or was taken over from a former log (rule M9).
      */
     Memberships addTo(Memberships known) {
         Memberships all = known;

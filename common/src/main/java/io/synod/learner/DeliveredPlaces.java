@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For the newest instances, remembers the index of each value within its instance. Clients ask for an index if they
- * cannot work it out themselves ({@link io.synod.protocol.message.Locate}). The values themselves are not kept. Only a
- * bounded number of instances and of {@link Run}s is remembered.
+ * Remembers the index of each recently delivered value within its instance. Clients ask for an index if they cannot
+ * work it out themselves ({@link io.synod.protocol.message.Locate}). The values themselves are not kept. Only a bounded
+ * number of instances and of {@link Run}s is remembered.
  */
 final class DeliveredPlaces {
 
@@ -19,7 +19,7 @@ final class DeliveredPlaces {
     static final int NOT_YET = -2;
 
     /**
-     * How many instances are remembered; a power of two. These instances cover some seconds of deliveries. That is
+     * How many instances are remembered; a power of two. These instances cover a few seconds of deliveries. That is
      * enough, because a client asks for an index within a round trip of the delivery.
      */
     private static final int INSTANCES = 4_096;

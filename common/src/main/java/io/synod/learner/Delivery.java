@@ -12,9 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers decided batches in the order of their instances. It outputs the values of each instance, the events of
- * sessions, and from time to time a snapshot. It also knows the positions of delivered values, and how far the log is
- * durable.
+ * Delivers decided batches in the order of their instances. It outputs the values of each instance, session events
+ * (such as {@link SessionOpened}), and an occasional snapshot. It also knows the positions of delivered values, and how
+ * far the log is durable.
  */
 final class Delivery {
 
@@ -88,7 +88,7 @@ final class Delivery {
         return snapshot == null && durable.hasRoom();
     }
 
-    /** Writes the next slice of the snapshot in progress, if there is such a snapshot. Call this once a round. */
+    /** Writes the next slice of the snapshot in progress, if there is one. Call this once a round. */
     void writeSnapshot(LogId logId, long nowNanos, Effects effects) {
         SnapshotWriter writer = snapshot;
         if (writer == null) {
@@ -155,8 +155,8 @@ final class Delivery {
     }
 
     /**
-     * Answers a client's question about an idempotency key or an append. Returns null while the instance that the
-     * question names is not delivered.
+     * Answers a client's question about an idempotency key or an append. Returns null if the question is about an
+     * instance that has not been delivered yet.
      */
     @Nullable
     KeyLocated locate(LocateKey locate) {

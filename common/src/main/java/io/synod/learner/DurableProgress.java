@@ -116,7 +116,10 @@ final class DurableProgress {
         return damage;
     }
 
-    /** Returns the instance up to which the log is durable here, so that acceptors may trim it (rule S9). */
+    /**
+     * Returns the instance up to which the log is durable here. Acceptors rely on this position when they trim
+     * (rule S9).
+     */
     long through() {
         long durable = rules.durable(delivered, settings.durable() ? stored : delivered);
         return damage == null ? durable : rules.durableBefore(damage, durable);

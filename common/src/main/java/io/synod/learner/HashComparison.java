@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares this learner's rolling hashes with those that other learners report (rule S13). If a majority of the
  * configured learners agrees on a different hash, this learner's log is wrong, and this learner stops. With few
- * learners, or with silent ones, there may be no majority for any hash. Then any differing hash stops this learner: at
- * once if all learners have reported, and otherwise after it has given the missing learners time to report.
+ * learners, or with silent ones, there may be no majority for any hash. In that case any differing hash stops this
+ * learner. It stops at once if all learners have reported. Otherwise it first gives the missing learners time to
+ * report.
  */
 final class HashComparison {
 

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A <i>configured</i> learner is a learner that has an id in the cluster, as opposed to the learner inside a client.
  * A configured learner begins after the last instance in its store, or at instance 1 if the store is empty. It reports
  * that it holds an instance only after its service has made that instance durable. The learner inside a client begins
- * after the highest instance that the acceptors know to be decided, and delivers only the values of the sessions that
- * it is told to expect. It sends no reports and compares no hashes.
+ * after the highest instance that the acceptors know to be decided. It delivers only the values of that client's own
+ * sessions (see {@link #expectNonce}). It sends no reports and compares no hashes.
  */
 public final class Learner implements Role {
 
@@ -259,8 +259,8 @@ public final class Learner implements Role {
     }
 
     /**
-     * Whether the acceptors' votes show the decision of an undelivered instance. If so, a batch that a peer supplies
-     * for that instance is checked against the decision.
+     * Whether the learner has a quorum of votes for an undelivered instance. If so, and a peer supplies the instance's
+     * batch, the learner checks that batch against the votes.
      */
     public boolean knowsDecision(long instance) {
         return window.isDecided(instance);
@@ -297,8 +297,8 @@ public final class Learner implements Role {
     }
 
     /**
-     * Whether the learner can work with envelopes (batches without the bytes of their values). That is so inside a
-     * client whose application does not read the log, because nothing in such a client reads the values.
+     * Whether the learner can work with envelopes (batches without the bytes of their values). Envelopes are enough
+     * inside a client whose application does not read the log, because that client never looks at the values.
      */
     private boolean takesEnvelopes() {
         return settings.ownSessions() && !delivery.showsDecided() && links.areUsed();
@@ -317,7 +317,7 @@ public final class Learner implements Role {
     /**
      * Records that part of the store is unreadable. The learner continues, but only the instances before the damage
      * still count as durable. If its durable position falls as a result, it reports the lower position under a new
-     * storage id of a higher generation, which cancels its earlier reports.
+     * storage id of a higher generation. The new id cancels the learner's earlier reports.
      *
      * @param drawn a random number for the new storage id
      */
@@ -591,8 +591,8 @@ public final class Learner implements Role {
             Bytes envelopes = window.nextEnvelopes();
             if (envelopes != null && Envelopes.hideAny(envelopes, delivery.state().sessions().ids())) {
                 // The acceptor did not know all of this client's sessions, so it mistook some of the client's blocks
-                // for foreign ones and sent only a summary of them. Drop the envelopes, so that they are requested
-                // again. Resent envelopes are never summarized.
+                // for other clients' blocks and sent only a summary of them. Drop the envelopes, so that they are
+                // requested again. Resent envelopes are never summarized.
                 window.dropEnvelopes();
                 acceptors.registerAgain(nowNanos);
                 break;

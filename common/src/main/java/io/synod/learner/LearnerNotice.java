@@ -28,7 +28,7 @@ public sealed interface LearnerNotice extends LearnerOutput {
      * A gap is closed: the instances that the learner had to request from the acceptors are now delivered.
      *
      * @param first the first instance of the gap
-     * @param last the highest instance that the learner knew to be decided at its last request for the gap
+     * @param last the highest instance known to be decided when the learner last asked for the missing instances
      * @param nanos how long delivery waited for the missing instances, in nanoseconds
      */
     record GapRepaired(long first, long last, long nanos) implements LearnerNotice {}

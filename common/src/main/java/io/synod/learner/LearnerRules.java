@@ -31,9 +31,9 @@ class LearnerRules {
     }
 
     /**
-     * Returns whether a batch that was accepted at the ballot {@code accepted} is certainly the decided batch. That is
-     * so if {@code accepted} is at or above the deciding ballot {@code decided}, because all such ballots propose the
-     * same batch (Paxos Made Simple, 2.2, P2b).
+     * Returns whether a batch that was accepted at the ballot {@code accepted} is certainly the decided batch. The
+     * result is true if {@code accepted} is at or above {@code decided}, the ballot at which the instance was decided.
+     * Every ballot from {@code decided} on proposes the same batch (Paxos Made Simple, 2.2, P2b).
      */
     boolean isDecidedBatch(Ballot accepted, Ballot decided) {
         return !accepted.isBelow(decided);
@@ -65,8 +65,8 @@ class LearnerRules {
     }
 
     /**
-     * Returns the limits of the session table. They come from the log's genesis entry, so that all learners drop the
-     * same sessions (rule S8).
+     * Returns the limits of the session table. They come from the log's first entry (the genesis entry), so that all
+     * learners drop the same sessions (rule S8).
      */
     SessionLimits limits(SessionLimits genesis, SessionLimits own) {
         return genesis;
@@ -117,9 +117,8 @@ class LearnerRules {
     }
 
     /**
-     * Returns the number of the question to the acceptors that will serve a new read (see {@link ReadQuestions}). A
-     * read always waits for the next question, because answers to the current one may be older than the read (rule
-     * M12).
+     * Returns the number of the question that a new read must wait for (see {@link ReadQuestions}). That is always the
+     * next question, because acceptors may have answered the current one before the read began (rule M12).
      *
      * @param newest the number of the newest question that was sent
      */
@@ -182,9 +181,9 @@ class LearnerRules {
     }
 
     /**
-     * Returns whether an append's idempotency key is checked before its conditions. The answer is always yes. Otherwise
-     * the retry of a successful append would fail its conditions because of the values that the first attempt wrote
-     * (rule T4).
+     * Returns whether an append's idempotency key is checked before its conditions. The answer is always yes.
+     * Otherwise, if a client retried a successful append, the values from the first attempt would make the retry's
+     * conditions fail (rule T4).
      */
     boolean looksAtKeyFirst() {
         return true;

@@ -15,8 +15,8 @@ import java.util.List;
  * @param id the learner's configured id; 0 for the learner inside a client
  * @param ownSessions whether the learner is inside a client. Such a learner skips the instances that were decided
  *     before it started, and follows only the sessions that it is told to expect
- * @param replicaHere the id of the replica in this learner's process, whose acceptor the learner asks for batches
- *     first; -1 if there is none. It has no effect unless the cluster consists of replicas
+ * @param replicaHere the id of the replica in this learner's process; -1 if there is none. The learner prefers to get
+ *     its batches from that replica's acceptor. This setting applies only if the cluster consists of replicas
  * @param layout the cluster
  * @param quorums the quorums of the cluster
  * @param sessionFloor the smallest session limits that a cluster may be formed with; only a learner with
@@ -59,7 +59,8 @@ public record LearnerSettings(
     /**
      * When a learner asks acceptors to trim.
      *
-     * @param allowed whether this learner may ask at all
+     * @param allowed whether this learner may ask for trims. The trim after a change of members is requested even if
+     *     this is false
      * @param everyInstances the learner asks for a trim each time it has delivered this many instances
      * @param everyBytes the learner asks sooner if it has delivered this many bytes
      * @param slackInstances how many of the newest instances the learner leaves untrimmed, so that the learners inside
@@ -67,9 +68,9 @@ public record LearnerSettings(
      * @param goneNanos how long another learner must have been silent before acceptors may stop waiting for it
      * @param othersFirstNanos how long the learner waits before it asks for a trim that is due. The delay lets another
      *     learner ask first. Use 0 if this learner should be the first to ask
-     * @param takeOverNanos how long the learner waits after a change of members before it asks to trim the instances
-     *     that the former members decided. The delay lets the learners inside clients get those instances first. The
-     *     learner always waits at least {@code leaseNanos}
+     * @param takeOverNanos how long the learner waits after a change of members before it asks for a trim. That trim
+     *     covers the instances that the former members decided. The delay lets the learners inside clients get those
+     *     instances first. The learner always waits at least {@code leaseNanos}
      */
     public record Trim(boolean allowed, long everyInstances, long everyBytes, long slackInstances, long goneNanos,
             long othersFirstNanos, long takeOverNanos) {
@@ -207,7 +208,7 @@ public record LearnerSettings(
                 Storing.MEMORY);
     }
 
-    /** Returns a copy with other members. This learner need not be one of them. */
+    /** Returns a copy with different members. This learner need not be one of them. */
     LearnerSettings withMembers(ClusterLayout members, Quorums newQuorums) {
         return new LearnerSettings(id, ownSessions, replicaHere, members, newQuorums, sessionFloor, leaseNanos,
                 sourceSilentNanos,
@@ -226,7 +227,7 @@ public record LearnerSettings(
 
     /**
      * Returns a copy with the cluster's timing from {@code paxos.timing}. The copy has the new lease, and counts an
-     * acceptor as silent after four missing beacons.
+     * acceptor as silent after four of its beacons (periodic status messages) have failed to arrive.
      */
     public LearnerSettings withTiming(long heartbeatNanos, long newLeaseNanos) {
         return withLeaseNanos(newLeaseNanos).withSourceSilentNanos(SILENT_HEARTBEATS * heartbeatNanos);

@@ -6,10 +6,10 @@ import io.synod.protocol.entry.EntryReader;
 import io.synod.protocol.entry.LogEntry;
 
 /**
- * The protocol level at which each instance is read (rule M18). The level follows from the log alone, so it is the same
- * whether an instance is delivered, replayed from a store or taken from a peer. The level never falls. A change of
- * members can raise it, even a void change (one whose membership never takes effect). Void changes count because a
- * learner that starts from a snapshot cannot tell them from valid ones. Immutable.
+ * The protocol level at which each instance is read (rule M18). The level depends only on the log. So it is the same
+ * whether an instance comes from the acceptors, from the learner's store or from a peer. The level never falls. A
+ * change of members can raise the level, even if the change is void (its membership never takes effect). Void changes
+ * count because a learner that starts from a snapshot cannot tell them from valid ones. Immutable.
  *
  * @param present the level of the instance that was applied last
  * @param next the level that a change of members has announced for later instances; equal to {@code present} if no

@@ -120,7 +120,10 @@ public final class LogState {
         return runs;
     }
 
-    /** How many instances were applied since this state was created, either empty or from a snapshot. */
+    /**
+     * How many instances were applied to this object. If it was read from a snapshot, only the instances after the
+     * snapshot count.
+     */
     long applied() {
         return applied;
     }
@@ -158,7 +161,7 @@ public final class LogState {
         return new SnapshotWriter(level, values, hash, sessions);
     }
 
-    /** How many bytes a snapshot would have at most. */
+    /** An upper bound on the size of a snapshot, in bytes. */
     long snapshotBytesMax() {
         return SnapshotCodec.lengthMax(hash, sessions);
     }

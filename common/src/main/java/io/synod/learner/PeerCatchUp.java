@@ -44,7 +44,7 @@ final class PeerCatchUp {
 
     /**
      * Updates {@link #isNeeded} by checking whether the acceptors can still supply the next instance, and outputs a
-     * notice if the answer has changed. Does nothing unless a check is due ({@link #checkSoon}).
+     * notice if the answer has changed. The check runs only if {@link #checkSoon} was called since the last check.
      *
      * @return false if the learner cannot continue, because the acceptors cannot supply the instance and catching up is
      *     turned off
@@ -124,7 +124,7 @@ final class PeerCatchUp {
 
     /**
      * Whether it is still worth asking acceptors for the next instance. Asking is worthwhile as long as some acceptor
-     * has not trimmed the instance, because that acceptor may come back.
+     * has not trimmed the instance, because even a silent acceptor may come back and supply it.
      */
     boolean asksAcceptors() {
         return !needed || acceptors.mayAnyHave(window.next());

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If an instance was delivered anywhere, then a phase-2 quorum (q2 of the N acceptors) has accepted it. Any
  * N - q2 + 1 acceptors include a member of that quorum, so the highest of their answers is at or above that instance.
- * If more acceptors answer, a read uses only the N - q2 + 1 lowest answers, because an acceptor may answer with an
- * instance that is never decided, and then die. A read that waited for that instance would never finish.
+ * If more acceptors answer, a read uses only the N - q2 + 1 lowest answers. The reason is that an acceptor may report
+ * an instance that only it has accepted, and then die. That instance might never be decided, so a read that waited for
+ * it might never finish.
  *
  * <p>No leader, lease or clock is involved. One question is in progress at a time, and it serves all reads that began
  * before the question was first sent.
@@ -64,8 +65,8 @@ final class ReadQuestions {
     private long waitNanos;
 
     /**
-     * @param random draws the number of the first question, so that an answer to a question from before a restart does
-     *     not count
+     * @param random picks the number of the first question. A random number keeps a restarted learner from counting
+     *     late answers to its old questions
      */
     ReadQuestions(LearnerSettings settings, LearnerRules rules, RandomGenerator random) {
         this.layout = settings.layout();

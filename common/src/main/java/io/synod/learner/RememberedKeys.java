@@ -73,8 +73,8 @@ final class RememberedKeys {
     /**
      * Returns the digest of an entry's key, without quotes. The log may hold an earlier value whose key was stored with
      * its quotes (see {@link QuotedKey}), and duplicates of that value must be recognized too. So if the entry's key
-     * came in quotes and only the quoted form is remembered, this method moves that record to the unquoted key, and
-     * marks it as used in this instance.
+     * came in quotes and the unquoted key is unknown, this method also looks up the quoted form. If it finds a record,
+     * it moves the record to the unquoted key and marks it as used in this instance.
      */
     Digest named(Bytes key, long instance) {
         Digest bare = Digest.of(QuotedKey.bare(key));

@@ -166,9 +166,9 @@ final class Repair {
     private void headCame(long next, long nowNanos) {
         long blockedNanos = nowNanos - headSinceNanos;
         needlessNanos -= needlessNanos / 16;
-        // Sample only gaps that closed by themselves. If a gap lasted longer than a reply takes, its messages were
-        // lost, and the instance arrived only because another learner asked for it. Such a delay says nothing about how
-        // long to wait before a request.
+        // Sample only gaps that closed by themselves. If a gap lasted longer than a request and its reply would take,
+        // the original messages were lost. The instance then arrived only because another learner asked for it. Such a
+        // delay says nothing about how long to wait before a request.
         if (attempts == 0 && head > askedLast && blockedNanos <= replyWaitNanos()) {
             blockedTime.onSample(blockedNanos);
         } else if (attempts == 1) {
@@ -213,7 +213,7 @@ final class Repair {
 
     /**
      * Requests the missing parts of a range. Votes are requested from all acceptors, and batches from only one
-     * acceptor. Each attempt asks another acceptor for the batches.
+     * acceptor. Each attempt asks a different acceptor for the batches.
      */
     private void ask(long first, long last, long nowNanos, Effects effects) {
         askedNanos = nowNanos;
@@ -270,9 +270,9 @@ final class Repair {
 
     /**
      * Asks the proposers to propose decided instances again if the learner cannot collect a quorum of votes for them.
-     * That happens if an acceptor is down, or if the votes are split between two ballots. The learner asks once every
-     * acceptor that it hears has voted, or else after {@link #ATTEMPTS_UNTIL_REPROPOSE} attempts at repair. The request
-     * ends at the watermark at the latest, so that it covers only instances known to be decided.
+     * That happens if an acceptor is down, or if the votes are split between two ballots. The learner asks as soon as
+     * it has a vote from every reachable acceptor, or else after {@link #ATTEMPTS_UNTIL_REPROPOSE} attempts at repair.
+     * The request never goes beyond the watermark, so it covers only instances known to be decided.
      */
     private void repropose(long nowNanos, Effects effects) {
         long end = head;

@@ -115,8 +115,8 @@ final class Reports {
     }
 
     /**
-     * Tells a leader how far this learner's log is durable, so that the leader does not remove a learner that has the
-     * only copy of trimmed instances (rule M22).
+     * Tells a leader how far this learner's log is durable. The leader needs this to avoid removing a learner that has
+     * the only copy of trimmed instances (rule M22).
      */
     void answerProbe(NodeId leader, LogId logId, long durable, Effects effects) {
         effects.send(leader, new Report(storageId, logId, durable, List.of()));
@@ -129,9 +129,9 @@ final class Reports {
 
     /**
      * Starts retracting the reports, because the learner has stopped and its log may be wrong. For a while the learner
-     * reports that it holds nothing, so that no acceptor relies on an earlier report when it trims. It reports its
-     * hashes too, because the other learners may not have received the hashes yet, and need them to detect that the
-     * logs differ.
+     * reports that it holds nothing, so that no acceptor relies on an earlier report when it trims. It also keeps
+     * reporting its hashes. The other learners need them to detect that the logs differ, and may not have received them
+     * yet.
      *
      * @param hashes whether to report the hashes. Pass false if the learner already stopped in an earlier run. That run
      *     reported the hashes, and the other learners may have been repaired since then

@@ -5,8 +5,8 @@ import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.ValueBlocks;
 
 /**
- * A block, or a part of a block, whose values are delivered together. The values belong to one session and have
- * consecutive numbers. {@link #values} returns them one by one.
+ * Values that are delivered together: all or part of a block (a log entry that carries values). The values belong to
+ * one session and have consecutive numbers. {@link #values} returns them one by one.
  *
  * @param session the session
  * @param firstNumber the number of the first value

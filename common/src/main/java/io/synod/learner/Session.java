@@ -22,7 +22,7 @@ final class Session {
      */
     record Buffered(LogEntry.Values values, @Nullable Digest key) {}
 
-    /** The numbers {@code [first, end)} of a block. */
+    /** The range {@code [first, end)} of the value numbers in a block. */
     private record Numbers(long first, long end) {}
 
     final SessionId id;
@@ -46,7 +46,7 @@ final class Session {
 
     boolean renewalAsked;
 
-    /** The instance since which values have been buffered; meaningless while none are buffered. */
+    /** The instance in which the session's buffer last became non-empty; meaningless while the buffer is empty. */
     long bufferedSince;
 
     /**

@@ -7,8 +7,8 @@ import io.synod.protocol.SessionId;
  *
  * @param session the session
  * @param reason why the session ended
- * @param certain whether it is certain that no further value of the session is ever delivered. If this is false, a
- *     value that was sent but not delivered has an unknown outcome
+ * @param certain true if no further value of the session can ever be delivered. If this is false, a value that was sent
+ *     but not delivered has an unknown outcome
  */
 public record SessionEnded(SessionId session, Reason reason, boolean certain) implements LearnerOutput {
 

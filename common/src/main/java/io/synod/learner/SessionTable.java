@@ -25,17 +25,21 @@ import org.jspecify.annotations.Nullable;
  * the log. It is specified in {@code docs/protocol.md}, "Sessions" and "Idempotency keys".
  *
  * <p>Inside a client the table has not seen the beginning of the log, so it follows only the sessions that it was told
- * to expect. It assumes the smallest limits that a cluster may have, and gives up a session as soon as a table with
- * those limits could have dropped the session. The client's table also does not know which idempotency keys were used.
- * So when this table outputs a value that has a key, the value may be a duplicate. The output means only that the value
- * and all earlier values of its session are decided.
+ * to expect. It does not know the cluster's session limits either, so it assumes the smallest allowed limits. As soon
+ * as a learner with those limits could have dropped a session, the client's table gives the session up (treats it as
+ * ended). The client's table also does not know which idempotency keys were used. So when this table outputs a value
+ * that has a key, the value may be a duplicate. The output means only that the value and all earlier values of its
+ * session are decided.
  */
 final class SessionTable {
 
     /** The random number that identifies a session before the session has an id. */
     record Nonce(long high, long low) {
 
-        /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+        /**
+         * This method and {@code hashCode} are explicit, because the JVM links a record's generated methods on first
+         * use, which slows a node's start.
+         */
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof Nonce that && high == that.high && low == that.low;
@@ -55,13 +59,17 @@ final class SessionTable {
     }
 
     /**
-     * Delays renewals while few sessions are being opened, since a full table evicts a session only to open another. A
-     * client renews a session against eviction only after {@code sessionsMax / OPENINGS_DIVISOR} {@code OpenSession}
-     * entries have been decided since the session's last use.
+     * Determines when a client renews a session to protect it from eviction. A full table evicts a session only to open
+     * another, so there is little risk while few sessions are being opened. The client therefore counts the
+     * {@code OpenSession} entries decided since the session's last use, and waits until there are
+     * {@code sessionsMax / OPENINGS_DIVISOR} of them.
      */
     private static final int OPENINGS_DIVISOR = 8;
 
-    /** The comparators here are lambdas, because those of {@code Comparator.comparing} take longer to link at a start. */
+    /**
+     * The comparators here are lambdas, because the JVM takes longer to link {@code Comparator.comparing} when a node
+     * starts.
+     */
     private static final Comparator<Session> LONGEST_IDLE =
             (one, other) -> one.used != other.used ? Long.compare(one.used, other.used) : one.id.compareTo(other.id);
 
@@ -259,7 +267,7 @@ final class SessionTable {
     }
 
     /**
-     * Returns the events of sessions in the instance that was applied last, in order. Output these events after the
+     * Returns the session events of the most recently applied instance, in order. Output these events after the
      * instance's values, because a session may deliver values and then end in the same instance.
      */
     List<LearnerOutput> events() {
@@ -396,10 +404,10 @@ final class SessionTable {
     }
 
     /**
-     * Returns whether a block might overflow the session's buffer at other learners, in which case the client must give
-     * up the session. Those learners buffer whole blocks, while a client may get only envelopes (blocks without the
-     * bytes of their values). Envelopes do not give the length of each value, so the client cannot tell which values of
-     * an overflowing block the other learners keep.
+     * Returns whether a block might overflow the session's buffer at other learners. If so, the client must give up the
+     * session. The other learners buffer whole blocks, while a client may get only envelopes (blocks without the bytes
+     * of their values). Envelopes do not give the length of each value, so the client cannot tell which values of an
+     * overflowing block the other learners keep.
      */
     private static boolean mayExceedBuffered(Session session, LogEntry.Values values) {
         long leftOutBytes = session.leftOutBytes();
@@ -541,10 +549,11 @@ final class SessionTable {
     }
 
     /**
-     * Gives up each of the client's sessions that other learners may have ended for lack of buffer space. The client
-     * cannot see the buffers of other sessions, so it uses an upper bound. Learners always end the session that has
-     * waited longest, which means that everything in their buffers was decided during its wait. A session is therefore
-     * safe as long as the blocks decided during its wait fit within the limit that all sessions share.
+     * Gives up a client's session if other learners may have ended it for lack of buffer space. The client cannot see
+     * the buffers of other sessions, so it uses an upper bound. Learners always end the session that has waited longest
+     * for a missing value. So when they end a session, everything in their buffers was decided while that session was
+     * waiting. A session is therefore safe as long as all blocks decided during its wait would fit into the shared
+     * buffer space.
      */
     private void giveUpWaiting() {
         while (!waiting.isEmpty() && rules.exceedsBuffered(sessionsCost - waiting.first().sessionsCostThen)) {
@@ -593,9 +602,9 @@ final class SessionTable {
     }
 
     /**
-     * Gives up each of the client's sessions that other learners might drop to make room for a new session. This method
-     * assumes that those learners' tables have the smallest allowed size. It is called only inside a client, before
-     * each entry that opens a session.
+     * Gives up a client's session if other learners might drop it to make room for a new session. This method assumes
+     * that those learners' tables have the smallest allowed size. It is called only inside a client, before each entry
+     * that opens a session.
      */
     private void giveUp() {
         List<Session> lost = new ArrayList<>();
@@ -612,8 +621,8 @@ final class SessionTable {
     /**
      * Asks the client to renew each session that is halfway to expiry, or halfway to eviction from a full table. The
      * risk of eviction counts only once enough new sessions have been opened ({@link #OPENINGS_DIVISOR}), since a full
-     * table evicts only to open a session. Otherwise idle sessions would trigger each other's renewals for ever: each
-     * renewal counts as a use, and moves the other sessions closer to eviction.
+     * table evicts only to open a session. Without that condition, idle sessions would trigger each other's renewals
+     * for ever: each renewal counts as a use, and moves the other sessions closer to eviction.
      */
     private void askRenewals() {
         for (Session session : byIdleness) {

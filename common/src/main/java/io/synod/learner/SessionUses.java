@@ -8,8 +8,9 @@ import java.util.LinkedHashMap;
 /**
  * Lets a client tell whether its sessions may have been evicted, although it does not know the full session table. A
  * table with room for n sessions can evict a session only after n - 1 others have been used at least as recently. So
- * for each of the client's sessions, this class counts those other sessions. All uses within one instance count as
- * equally recent, because the table breaks such ties by evicting the lowest id.
+ * for each of the client's sessions, this class counts how many other sessions were used at least as recently. All uses
+ * within one instance count as equally recent, because the table ignores the order of uses within an instance: on a tie
+ * it evicts the lowest id.
  */
 final class SessionUses {
 

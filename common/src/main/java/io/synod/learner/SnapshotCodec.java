@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Encodes a {@link LogState} in big-endian order. The format depends on the log. Format 3, which earlier versions can
  * read, is written until the log announces a protocol level above 2. Format 4 adds the level, and is written from then
- * on. Format 5 adds the streams, and is written once the log contains an append. Format 2 is only read, and lacks the
- * field "buffered since instance". In the following layout, each field's size in bytes is given in parentheses:
+ * on. Format 5 adds the streams, and is written once the log contains an append. Format 2 can be read but is never
+ * written. It lacks the field "buffered since instance". In the following layout, each field's size in bytes is given
+ * in parentheses:
  *
  * <pre>
  *   format number (4)

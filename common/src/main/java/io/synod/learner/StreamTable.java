@@ -37,7 +37,8 @@ final class StreamTable {
 
     /**
      * @param floor the highest position at which a forgotten stream may have a value
-     * @param limits the limits of the genesis entry, so that all learners of a log remember the same number of streams
+     * @param limits the limits from the log's first entry (the genesis entry). Using them makes all learners remember
+     *     the same number of streams
      */
     StreamTable(Place floor, SessionLimits limits, LearnerRules rules) {
         this.floor = floor;

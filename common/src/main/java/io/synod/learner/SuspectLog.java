@@ -1,8 +1,8 @@
 package io.synod.learner;
 
 /**
- * The reason why the log that a learner delivered may be wrong. The learner's store remembers this reason, so that the
- * learner delivers nothing more after a restart.
+ * The reason why a learner's delivered log may be wrong. The learner's store remembers this reason, so that the learner
+ * delivers nothing more after a restart.
  *
  * @param reason why the learner stopped; {@link LearnerStopped.Reason#isOfContent} must be true of it
  * @param detail the reason in one sentence, with details such as the instance

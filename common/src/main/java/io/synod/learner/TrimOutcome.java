@@ -14,7 +14,7 @@ import java.util.List;
  * @param blocking the ids of the learners that block the trim. A learner blocks the trim if it is not excluded and its
  *     durable log ends before {@code instance}. The learner that is furthest behind comes first
  * @param excluded the ids of the learners that every answering acceptor has excluded, and so no longer waits for
- * @param notExcluded the learners that the request asked to exclude, but that some acceptors still wait for
+ * @param notExcluded the learners whose exclusion was requested, but refused by at least one acceptor
  */
 public record TrimOutcome(
         long request, long instance, Kind kind, List<Long> trimPoints, List<Long> held, List<Integer> blocking,
@@ -45,13 +45,13 @@ public record TrimOutcome(
         TRIMMED,
         /**
          * Too few learners (fewer than the trim quorum) hold the instance durably so far. The acceptors will trim it
-         * without a further request once enough learners hold it. The exception is an instance that this learner had
-         * not delivered at the time of the call: such a request is not passed on to the acceptors.
+         * without a further request once enough learners hold it. However, if this learner had not yet delivered the
+         * instance at the time of the call, the acceptors were not asked to trim it.
          */
         BLOCKED,
         /** Too few acceptors answered in time. */
         NOT_ANSWERED,
-        /** This learner may not trim. */
+        /** This learner is not allowed to request trims. */
         NOT_ALLOWED
     }
 

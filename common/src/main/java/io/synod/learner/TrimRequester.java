@@ -62,8 +62,8 @@ final class TrimRequester {
     private long[][] durable;
 
     /**
-     * The learners that acceptors are asked to exclude, which means to trim without waiting for them. A learner leaves
-     * this set when it reports again.
+     * The learners that acceptors are asked to exclude. Acceptors trim without waiting for an excluded learner. A
+     * learner leaves this set when it reports again.
      */
     private final TreeSet<Integer> excluded = new TreeSet<>();
     /** For each acceptor, the learners that it does not wait for, according to its newest answer. */
@@ -151,8 +151,8 @@ final class TrimRequester {
     }
 
     /**
-     * Records an acceptor's trim point. A trim that another learner requested makes this learner's pending automatic
-     * request needless. This learner then drops that request, and restarts its count of instances and bytes.
+     * Records an acceptor's trim point. If the acceptor has trimmed at another learner's request, this learner does not
+     * need to ask too. It drops its pending automatic request, and restarts its count of instances and bytes.
      */
     void onTrimPoint(long trimPoint, long delivered) {
         if (trimPoint > Math.max(target, trimmed)) {
@@ -172,11 +172,12 @@ final class TrimRequester {
     /**
      * Asks for a trim because an acceptor is nearly full, even if only a few instances were delivered since the last
      * request. The request normally spares the newest instances. If all older instances are already trimmed, the
-     * request includes the newest instances too. Without this exception the acceptor would fill up and accept nothing.
-     * Then nothing more would be delivered, and no further trim would be requested.
+     * request includes the newest instances too. If they were always spared, the acceptor would fill up and accept
+     * nothing. Then nothing more would be delivered, and no further trim would be requested.
      *
-     * <p>The exception ends at the highest instance that the acceptor has accepted. Trimming later instances would free
-     * no room there, and clients may still have to fetch those instances from the other acceptors.
+     * <p>The newest instances are included only up to {@code highestAccepted}, the highest instance that the nearly
+     * full acceptor has accepted. Trimming later instances would free no room at that acceptor, and clients may still
+     * have to fetch those instances from the other acceptors.
      */
     void onNearlyFull(long trimPoint, long highestAccepted, long delivered, long nowNanos) {
         if (!settings.trim().allowed() || nowNanos < nextNearlyFullNanos) {
@@ -187,7 +188,8 @@ final class TrimRequester {
             wanted = Math.min(delivered, highestAccepted);
         }
         if (wanted <= trimPoint) {
-            // Nothing can be freed at this acceptor, so its beacon must not delay a request for another acceptor.
+            // Nothing can be freed at this acceptor. Leave the rate limit untouched, so that another nearly full
+            // acceptor can still trigger a trim at once.
             return;
         }
         nextNearlyFullNanos = nowNanos + NEARLY_FULL_NANOS;
@@ -196,9 +198,9 @@ final class TrimRequester {
     }
 
     /**
-     * Returns the instance up to which to trim so that the newest instances are spared. The result is the newest
-     * {@link Mark} that is followed by at least {@code slackInstances} instances, or by at least a quarter of
-     * {@code everyBytes} bytes. It is 0 if there is no such mark.
+     * Returns a trim point that spares the newest instances. The result is the newest {@link Mark} that is followed by
+     * at least {@code slackInstances} instances, or by at least a quarter of {@code everyBytes} bytes. It is 0 if there
+     * is no such mark.
      */
     private long beforeSlack(long instance) {
         long before = 0;
@@ -247,7 +249,7 @@ final class TrimRequester {
 
     /**
      * Repeats the trim request to an acceptor that has restarted and so has forgotten it. The repeats continue until
-     * the acceptor excludes the same learners as before, which it does only after they have been silent for long
+     * the acceptor excludes the same learners as before. It excludes them only after they have been silent for long
      * enough.
      */
     void onRestart(int acceptor, long nowNanos) {
@@ -348,7 +350,7 @@ final class TrimRequester {
     }
 
     /**
-     * Returns the learners that the request asked to exclude but that acceptors still wait for. If every answering
+     * Returns the learners whose exclusion was requested, but refused by at least one acceptor. If every answering
      * acceptor refused to exclude a learner, later requests no longer name that learner.
      */
     private List<TrimOutcome.NotExcluded> refused(Request request) {

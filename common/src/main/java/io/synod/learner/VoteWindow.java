@@ -108,7 +108,10 @@ final class VoteWindow {
         end = instance;
     }
 
-    /** The highest instance that this window has seen decided, or the last delivered instance if that is higher. */
+    /**
+     * The highest instance for which this window has seen a quorum of votes, or the last delivered instance if that is
+     * higher.
+     */
     long decidedMax() {
         return decidedMax;
     }
@@ -306,7 +309,7 @@ final class VoteWindow {
     }
 
     /**
-     * Takes the batch of the next instance, which must be ready, out of the window.
+     * Removes the next instance's batch from the window. The instance must be ready ({@link #isReady}).
      *
      * @return the batch; null if it differs from the decided batch, and {@link #breach} then has the details
      */
