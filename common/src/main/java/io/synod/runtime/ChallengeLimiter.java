@@ -17,7 +17,7 @@ final class ChallengeLimiter {
     private final long[] incarnations = new long[SLOTS];
     private final long[] challengedNanos = new long[SLOTS];
 
-    /** Returns true unless the incarnation was challenged in the last {@code intervalNanos}. */
+    /** Returns whether the incarnation may be challenged now. One challenge is allowed per {@code intervalNanos}. */
     boolean mayChallenge(NodeType type, int id, long incarnation, long nowNanos, long intervalNanos) {
         long hash = hashOf(type, id, incarnation);
         int slot = slotOf(hash);

@@ -12,15 +12,16 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues and checks the tokens of challenges. This node acts on the datagrams of an unknown incarnation only after that
- * incarnation has sent a token back. The incarnation is then <em>admitted</em>. Issued tokens are not stored. A token
- * is a keyed hash (HMAC-SHA256, truncated to 64 bits). The hash covers the time, the challenged node's id, and two
- * incarnations of that node: the one being challenged, and the one currently admitted. For a node without a configured
- * address, such as a client, it covers the source address too. The key is a secret of this process.
+ * Issues and checks the tokens of challenges. A challenge asks an unknown incarnation (one run of a node's process) to
+ * send a token back. This node acts on the incarnation's datagrams only after the token has come back. The incarnation
+ * is then <em>admitted</em>. Issued tokens are not stored. A token is a keyed hash (HMAC-SHA256, truncated to 64 bits).
+ * The hash covers the time, the challenged node's id, and two incarnations of that node: the one being challenged, and
+ * the one currently admitted. For a node without a configured address, such as a client, the hash also covers the
+ * source address. The key is a secret of this process.
  *
- * <p>A datagram that is handed over inside the process cannot be forged, so its sender gets a token without the secret.
- * Such a token is never valid in a datagram from a socket. A node without a socket therefore need not load the JDK's
- * HMAC, which is slow in a new JVM.
+ * <p>A datagram from a node in the same process cannot be forged, so the token for that node is computed without the
+ * HMAC or its secret. Such a token is never valid in a datagram from a socket. A node without a socket therefore need
+ * not load the JDK's HMAC, which is a slow step in a new JVM.
  */
 final class ChallengeTokens {
 
@@ -41,7 +42,7 @@ final class ChallengeTokens {
      *     another incarnation is admitted. So a late response from an earlier incarnation cannot displace the new
      *     incarnation
      * @param source the datagram's source address
-     * @param isKnownByAddress true for a client, and for another node without a configured address; false for a
+     * @param isKnownByAddress true for a client, and for any other node without a configured address; false for a
      *     configured node, which is known by its id at any address
      */
     record Sender(NodeType type, int id, long incarnation, long admitted, SocketAddress source,
@@ -65,7 +66,7 @@ final class ChallengeTokens {
 
     private long token(Sender sender, long period) {
         if (InProcessTransport.isInProcess(sender.source)) {
-            // The highest bit tells the token from that of a probe.
+            // Set the highest bit, so that Challenge.isProbe() is false for this token.
             return (((ownIncarnation * 31 + sender.incarnation) * 31 + sender.admitted) * 31 + period) | Long.MIN_VALUE;
         }
         Mac mac = mac();

@@ -6,9 +6,12 @@ package io.synod.runtime;
  */
 public interface CommitReports {
 
-    /** Commit {@code number} is durable. */
+    /** Reports that the commit with the given number is durable. */
     void committed(long number);
 
-    /** Commit {@code number} is not known to be durable, so no message that waits for it may ever be sent (rule S2). */
+    /**
+     * Reports that the commit with the given number failed, and may not be durable. The messages that wait for this
+     * commit must never be sent (rule S2).
+     */
     void commitFailed(long number, Throwable cause);
 }

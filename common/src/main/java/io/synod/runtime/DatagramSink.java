@@ -14,15 +14,15 @@ public interface DatagramSink {
      * exception fails the node.
      *
      * @param to the destination
-     * @param learned the destination's address, as learned from its datagrams, if the destination is a client or is not
-     *     a member; null for a configured node, whose address the sink knows
+     * @param learned for a client or a non-member, the source address of its datagrams. Null for a configured node,
+     *     because the sink already knows that node's address
      * @param datagram the bytes from position to limit, valid only during this call
      */
     void send(NodeId to, @Nullable SocketAddress learned, ByteBuffer datagram);
 
     /**
-     * Sends at once all datagrams that were passed to {@link #send} so far. Without this call, a sink may buffer them
-     * until the round ends. Called on the loop's thread.
+     * Immediately sends all datagrams that have been passed to {@link #send} so far. Without this call, a sink may
+     * buffer them until the round ends. Called on the loop's thread.
      */
     default void push() {}
 

@@ -11,18 +11,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the effects of a round in the only safe order (rule S2):
+ * Carries out the effects (writes, messages and outputs) that the roles have recorded in a round of the event loop. The
+ * only safe order is the following (rule S2):
  *
  * <ol>
  *   <li>Writes are added to the next group commit. At most one commit is in flight.
- *   <li>Messages that must wait for durability are queued behind the commit that holds the latest write, which is
+ *   <li>Messages that must wait for durability are queued behind the commit that holds the latest write. That commit is
  *       either the next group or the commit in flight. If all writes are durable already, the messages are posted
  *       (passed on for sending) at once. Messages are queued before a commit is handed to storage, because storage may
  *       report the commit immediately.
  *   <li>If no commit is in flight, the next group is handed to storage, so that a store with its own thread starts to
  *       write before datagrams are sent.
  *   <li>Messages that need not wait are posted.
- *   <li>Outputs are handed on last, so that a slow or failing receiver of outputs delays neither disk nor network.
+ *   <li>Outputs for the hosting service or application are delivered last, so that a slow or failing receiver of
+ *       outputs delays neither disk nor network.
  * </ol>
  *
  * <p>After a commit has failed, nothing more is handed to storage, and no message that waits for durability is ever
@@ -43,7 +45,7 @@ final class EffectRunner {
         void post(Outgoing outgoing);
     }
 
-    /** Is notified when each commit begins and when it is durable, in the order of the commits. */
+    /** A listener that is told when each commit begins and when it becomes durable. The calls come in commit order. */
     interface CommitListener {
         void onCommitBegun();
 
@@ -110,7 +112,7 @@ final class EffectRunner {
         return true;
     }
 
-    /** Storage reports that the commit in flight is durable. */
+    /** Handles the store's report that the commit in flight is durable. */
     void committed(long number) {
         requireInFlight(number);
         durable = number;
@@ -120,7 +122,7 @@ final class EffectRunner {
         handOver();
     }
 
-    /** Storage reports that the commit in flight failed. */
+    /** Handles the store's report that the commit in flight has failed. */
     void commitFailed(long number, Throwable cause) {
         requireInFlight(number);
         storageFailure = cause;
@@ -138,8 +140,8 @@ final class EffectRunner {
     }
 
     /**
-     * Returns the number of the commit after which every write recorded so far is durable. This includes the writes
-     * that are still in {@code effects}.
+     * Returns the number of the commit that contains the latest write, counting the writes that are still in
+     * {@code effects}. Once that commit is durable, so are all writes recorded so far.
      */
     long commitOf(Effects effects) {
         return nextGroup.isEmpty() && effects.writes().isEmpty() ? handedOver : handedOver + 1;

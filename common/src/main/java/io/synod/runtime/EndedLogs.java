@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Recognizes acceptors that still belong to an ended log. A recovery or a restore ends a log, and starts a new log as
  * its successor. An acceptor of an ended log appears, for example, when a destroyed acceptor is brought back from a
  * copy. It keeps voting in its old log unless it is told that the log has ended. Most of its messages do not name their
- * log. So once a message does name an ended log, this class remembers that fact in {@link Peer#endedLog}.
+ * log. So as soon as one message does name an ended log, this class marks the sender by setting {@link Peer#endedLog}.
  */
 final class EndedLogs {
 
@@ -40,7 +40,7 @@ final class EndedLogs {
 
     /**
      * Returns whether a peer is an acceptor of an ended log. If one of the messages says that the peer's store belongs
-     * to an ended log, the peer is marked as such until it restarts.
+     * to an ended log, the result stays true for that peer until the peer restarts.
      */
     boolean includeStoreOf(Peer from, List<Message> messages, Memberships known) {
         boolean any = continuation != null || known.continues().isKnown();

@@ -19,8 +19,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives a {@link Node}, on one thread at a time. In each round the loop drains the socket, takes the store's report of
- * a commit, runs the tasks in the mailbox, ends the node's round, and sends. Then it waits for the next datagram or
+ * Drives a {@link Node}, on one thread at a time. The loop works in <em>rounds</em>. In each round it drains the
+ * socket, checks whether a commit has finished, and runs the tasks that other threads have put into its mailbox. It
+ * then calls {@link Node#endRound} and sends the resulting datagrams. Between rounds it waits for the next datagram or
  * deadline. The loop never spins. Apart from that wait, it sleeps only to let the fragments of a long message
  * accumulate in the socket.
  *
@@ -123,7 +124,7 @@ public final class EventLoop implements Runnable, CommitReports {
         try {
             loopThread.start();
         } catch (OutOfMemoryError e) {
-            // The thread could not be created. It would have closed the transport, so end the loop here instead.
+            // The loop's thread normally closes the transport. That thread could not be created, so end the loop here.
             end(e);
             throw e;
         }
@@ -157,8 +158,8 @@ public final class EventLoop implements Runnable, CommitReports {
     }
 
     /**
-     * Drives the node until the loop ends. While the loop's other thread drives the node, this thread waits to take
-     * over.
+     * Drives the node until the loop ends. A loop can have two threads in this method: one drives the node, while the
+     * other waits to take over.
      */
     private void drive(boolean drives) {
         boolean isHere = drives;
@@ -222,8 +223,8 @@ public final class EventLoop implements Runnable, CommitReports {
         if (received > 0 || tasks > 0 || reported || roundNanos - node.nextDeadlineNanos() >= 0) {
             return endRound();
         }
-        // The loop waits only after it has found the socket empty, so that datagrams that came during the last round
-        // are not delayed.
+        // Wait only after finding the socket empty. Otherwise the wait would delay datagrams that arrived during the
+        // last round.
         await();
         return true;
     }
@@ -281,9 +282,9 @@ public final class EventLoop implements Runnable, CommitReports {
     }
 
     /**
-     * Prevents the loop from waiting for itself. Call this method before waiting for a result of the loop. If the
-     * caller is the loop's own thread, in the middle of a side task, the loop's other thread takes over the node at
-     * once and can produce the result.
+     * Prevents the loop from waiting for itself. Call this method before waiting for a result of the loop. The caller
+     * may be the loop's own thread, in the middle of a side task. In that case the standby thread takes over the node
+     * at once, so that the result can still be produced.
      */
     public void beforeWaiting() {
         ownership.giveUp();

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host in a network that exists only inside one process. The nodes that are attached to the hosts of one such network
+ * A host in a network that exists only inside one process. Nodes are attached to hosts. Nodes in the same network
  * exchange datagrams in memory, without a socket. Tests can partition and pause hosts. Thread-safe.
  */
 public final class InProcessHost {

@@ -62,7 +62,10 @@ final class InProcessTransport implements Transport {
         this.socket = socket;
     }
 
-    /** Returns whether a datagram with this source was handed over inside the process. No socket reports such a source. */
+    /**
+     * Returns whether a source address belongs to a node of an in-process network. The result is always false for a
+     * datagram that came from a socket.
+     */
     static boolean isInProcess(SocketAddress source) {
         return source instanceof Address;
     }

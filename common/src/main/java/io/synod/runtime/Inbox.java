@@ -143,8 +143,8 @@ final class Inbox {
     }
 
     /**
-     * Sends the memberships to a sender that is neither configured nor a member. The sender may have been removed while
-     * it was down (rule M24).
+     * Sends the memberships to a sender that is neither configured nor a member. If the sender was removed from the
+     * cluster while it was down, this is how it finds out (rule M24).
      */
     private void tellStranger(Peer from, List<Message> messages) {
         counters.countRejected(RejectReason.SENDER_ID);
@@ -157,8 +157,8 @@ final class Inbox {
     }
 
     /**
-     * Returns whether the sender's messages may be given to the roles. They are refused while the sender knows a newer
-     * membership than this node, because they may depend on it (rule M3).
+     * Returns whether the sender's messages may be given to the roles. If the sender knows a newer membership than this
+     * node does, its messages are refused, because they may depend on that membership (rule M3).
      */
     private boolean isOfKnownMembership(Peer from, List<Message> messages, long nowNanos) {
         int senders = reader.membershipNumber();
@@ -241,8 +241,9 @@ final class Inbox {
     }
 
     /**
-     * Handles a datagram from an admitted sender whose protocol level this build does not speak (rule M18). If the
-     * sender is not a client and knows a newer membership, this node stops, because any further action could be wrong.
+     * Handles a datagram that uses a protocol level that this build does not speak (rule M18). The sender has already
+     * been admitted. If the sender is not a client and knows a newer membership, this node stops, because any further
+     * action could be wrong.
      *
      * <p>Otherwise this node still answers challenges. It also sends its memberships to a sender that is behind, so
      * that the sender can find out whether it must stop.

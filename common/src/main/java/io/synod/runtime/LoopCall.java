@@ -3,7 +3,7 @@ package io.synod.runtime;
 import io.synod.role.Effects;
 import org.jspecify.annotations.Nullable;
 
-/** A call that another thread gives to the loop, and that returns a result to that thread. */
+/** A function that the event loop runs on behalf of another thread, which receives the result. */
 @FunctionalInterface
 public interface LoopCall<T extends @Nullable Object> {
 

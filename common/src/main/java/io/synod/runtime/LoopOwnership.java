@@ -58,13 +58,16 @@ final class LoopOwnership {
                 || (held instanceof Away away && away.thread == self && holder.compareAndSet(held, self));
     }
 
-    /** Returns whether the calling thread drives the node, or has left the node and has not been replaced yet. */
+    /**
+     * Returns whether the calling thread drives the node. A thread that is away in a commit or a side task still counts
+     * as the driver, until another thread takes over.
+     */
     boolean isHereOrAway() {
         Object held = holder.get();
         return (held instanceof Away away ? away.thread : held) == Thread.currentThread();
     }
 
-    /** Makes the loop's other thread take over at once, if the calling thread has left the node for other work. */
+    /** If the calling thread is away in a commit or a side task, makes the standby thread take over at once. */
     void giveUp() {
         if (holder.get() instanceof Away away && away.thread == Thread.currentThread()
                 && holder.compareAndSet(away, new Away(away.thread, away.sinceNanos - 2 * AWAY_NANOS_MAX))) {

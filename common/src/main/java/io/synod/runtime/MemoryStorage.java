@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * The storage of a process that keeps everything in memory. A commit counts as durable at once. The written state
- * exists only in the role itself, and is lost with the process (so by rule S10 a restarted acceptor no longer votes).
+ * exists only in the role itself, and is lost with the process. A restarted acceptor has therefore forgotten its votes,
+ * and must not vote again (rule S10).
  */
 public final class MemoryStorage implements StorageEngine {
 

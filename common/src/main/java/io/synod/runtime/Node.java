@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A process on the network. It checks the datagrams that it receives, gives their messages to its roles, and carries
- * out the effects that the roles record. It owns no thread and reads no clock. A loop calls the node on one thread at a
- * time, and passes in the current time, which never decreases.
+ * out the effects (writes, messages and outputs) that the roles record. It owns no thread and reads no clock. A loop
+ * calls the node on one thread at a time, and passes in the current time, which never decreases.
  *
  * <p>A loop calls {@link #start} once. In each round it then makes any number of calls to {@link #receive},
  * {@link #execute}, {@link #committed} and {@link #commitFailed}, and calls {@link #endRound} no later than
@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The end of a round consists of one or more passes. In a pass, each role ends its round, and the effects of all
  * roles are carried out. If the node's roles have sent messages to each other, these messages are delivered and another
- * pass follows. An exception from a role means that a rule is broken. Then no effect of that pass is carried out, no
- * further datagram is sent, and the node does nothing more.
+ * pass follows. An exception from a role means that a rule of the protocol has been broken. In that case no effect of
+ * that pass is carried out, no further datagram is sent, and the node does nothing more.
  */
 public final class Node {
 
@@ -216,9 +216,9 @@ public final class Node {
 
     /** Switches the node to new memberships. They apply to the node's roles and to the datagrams that it sends. */
     void adopt(Memberships recorded, long nowNanos) {
-        // A proposer also includes the proposers and learners that the acceptors list, so that the first change of
-        // members does not remove them by accident. Until that change, each node has its own lists of proposers and
-        // learners. From then on, the leader's lists apply to all nodes.
+        // Until the first change of members, each node has its own lists of proposers and learners. That change makes
+        // the leader's lists apply to all nodes, so it would remove any node that the leader does not list. To avoid
+        // such accidents, a proposer merges the acceptors' lists into its own.
         Memberships newMemberships = recorded.withOwn(settings.type() == NodeType.PROPOSER
                 ? settings.layout().withProposersAndLearnersOf(recorded.newest().layout())
                 : settings.layout());
@@ -328,13 +328,14 @@ public final class Node {
         storage.commitHere();
     }
 
-    /** Storage reports a commit as durable. May be called from within {@link Storage#commit}. */
+    /** Handles the store's report that a commit is durable. May be called from within {@link Storage#commit}. */
     public void committed(long number, long nowNanos) {
         report(() -> runner.committed(number), nowNanos);
     }
 
     /**
-     * Storage reports that a commit failed. The node never again sends a message that states a promise or an accept.
+     * Handles the store's report that a commit has failed. From now on, the node never tells anyone that it has
+     * promised or accepted anything.
      */
     public void commitFailed(long number, Throwable cause, long nowNanos) {
         report(() -> {
@@ -430,7 +431,8 @@ public final class Node {
     }
 
     /**
-     * Switches to other keys for sealing and opening datagrams. A key rotation needs this. Called on the loop's thread.
+     * Replaces the keys that encrypt and authenticate datagrams, as part of a key rotation. Called on the loop's
+     * thread.
      *
      * @throws IllegalStateException if the node started without keys
      */
@@ -451,8 +453,8 @@ public final class Node {
     }
 
     /**
-     * Returns the addresses of the clients that were heard in the last three seconds and do not speak the highest
-     * protocol level of this node. Called on the loop's thread.
+     * Returns the addresses of the clients that do not speak this node's highest protocol level. Only clients that have
+     * sent a datagram in the last three seconds are listed. Called on the loop's thread.
      */
     public List<String> olderClients(long nowNanos) {
         return guard.olderClients(nowNanos);
@@ -508,7 +510,7 @@ public final class Node {
         lastLocal = null;
     }
 
-    /** Gives a message to the roles that it is for, and returns whether the node has any such role. */
+    /** Delivers a message to each role that handles its type. Returns false if the node has no such role. */
     boolean deliver(Sender from, Message message, long nowNanos) {
         boolean delivered = false;
         for (Role role : roles) {

@@ -59,7 +59,7 @@ public final class NodeCounters {
         return get(WAITING_DROPPED);
     }
 
-    /** Incomplete messages that were dropped because they timed out or their room was needed. */
+    /** Incomplete messages that were dropped after a timeout, or to make room for other messages. */
     public long reassembliesDropped() {
         return get(REASSEMBLIES_DROPPED);
     }
@@ -69,12 +69,12 @@ public final class NodeCounters {
         return get(UNKNOWN_DESTINATION);
     }
 
-    /** Bytes of messages that links have sent for the first time. */
+    /** Message bytes that were sent over links (connections to peers), not counting retransmissions. */
     public long linkBytes() {
         return get(LINK_BYTES);
     }
 
-    /** Bytes that links have sent again. */
+    /** Bytes that were retransmitted over links (connections to peers). */
     public long linkBytesRepeated() {
         return get(LINK_BYTES_REPEATED);
     }

@@ -21,8 +21,8 @@ class NodeRules {
     }
 
     /**
-     * Returns whether a node replies to a sender with its own memberships. It does so whenever their membership numbers
-     * differ, so that whichever node has missed a change learns of it (rule M3).
+     * Returns whether a node sends its own memberships in reply to a datagram. It does so whenever its membership
+     * number differs from the sender's, so that whichever node has missed a change learns of it (rule M3).
      */
     boolean tellsMemberships(int senders, int own) {
         return senders != own;

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * @param datagramBytesMax the largest datagram that the node sends; it accepts larger datagrams
  * @param directBuffers whether datagrams are built outside the heap, which saves the socket a copy
  * @param bounds the sizes of the node's tables and queues
- * @param keys the keys that seal and open datagrams; null for plain text
+ * @param keys the keys that encrypt and authenticate datagrams; null for plain text
  * @param levels the protocol levels that the node speaks
- * @param quorums the sizes of the acceptors' quorums, as this node's roles count them
+ * @param quorums the quorum sizes that this node's roles use when they count acceptors
  * @param continuation the former logs, which preceded the cluster's log; null if there are none. The node ignores the
  *     acceptors of those logs
  */

@@ -41,7 +41,7 @@ final class Outbox {
     private static final int RESPONSES = 16;
     /**
      * When a link produces at least this many datagrams, they are sent before the next link is served. The receiver can
-     * then process them while this node still seals the datagrams for other peers.
+     * then process them while this node is still encrypting the datagrams for other peers.
      */
     private static final int PUSHED_DATAGRAMS_MIN = 4;
 
@@ -233,7 +233,7 @@ final class Outbox {
         pool.addLast(writer);
     }
 
-    /** Sends the fragments that the link to a peer may send now, and an acknowledgement if one is due. */
+    /** Lets the link to a peer send as many fragments as it currently may, plus an acknowledgement if one is due. */
     private void serveLink(Peer peer) {
         Link link = links.of(peer);
         if (link.acknowledgeNanos() <= nowNanos) {
@@ -278,8 +278,8 @@ final class Outbox {
                 deadlineNanos = Math.min(deadlineNanos, peer.votes.deadlineNanos());
             } else {
                 if (!released) {
-                    // Send the finished datagrams first. Clients may be waiting for them, and sealing a bundle takes
-                    // time if its votes carry batches.
+                    // Send the finished datagrams first. Clients may be waiting for them, and should not also have to
+                    // wait while a bundle is encrypted, which is slow if its votes carry batches.
                     network.push();
                     released = true;
                 }
@@ -377,8 +377,8 @@ final class Outbox {
         DatagramWriter writer = pool.pollLast();
         if (writer == null) {
             int bytes = settings.datagramBytesMax();
-            // Sealing needs a heap buffer. A node that started without keys never gets keys later, so its buffers may
-            // be direct.
+            // Encryption needs a heap buffer. A node that started without keys never gets keys later, so its buffers
+            // may be direct.
             boolean direct = settings.directBuffers() && settings.keys() == null;
             writer = new DatagramWriter(header, direct ? ByteBuffer.allocateDirect(bytes) : ByteBuffer.allocate(bytes));
         }

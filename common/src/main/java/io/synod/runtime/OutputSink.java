@@ -2,7 +2,7 @@ package io.synod.runtime;
 
 import io.synod.role.Output;
 
-/** Receives the outputs that the roles produce for the service or application that hosts the node. */
+/** Receives the roles' outputs, on behalf of the service or application that hosts the node. */
 public interface OutputSink {
 
     /**

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that a node keeps about one peer, such as the peer's current incarnation and the datagram that is being
- * built for the peer.
+ * The state that a node keeps about one peer, such as the peer's current incarnation (one run of its process) and the
+ * datagram that is being built for the peer.
  */
 final class Peer {
 
@@ -35,7 +35,7 @@ final class Peer {
 
     private Sender sender;
 
-    /** The peer's identity as bytes. The seal of each datagram to the peer covers these bytes. */
+    /** The peer's identity as bytes. The seal (authentication tag) of each datagram to the peer covers these bytes. */
     final byte[] receiverBytes;
 
     /**
@@ -70,14 +70,14 @@ final class Peer {
     final TokenBucket challenges = new TokenBucket(CHALLENGES_MAX, CHALLENGE_NANOS);
 
     /**
-     * For each configured key, the last newly derived cipher that failed to decrypt a datagram. {@link Seals} keeps it
-     * so that further such datagrams do not each cost a derivation.
+     * For each configured key, the last newly derived cipher that failed to decrypt a datagram. {@link Seals} caches
+     * this cipher, so that repeated invalid datagrams do not make it derive the same cipher again and again.
      */
     final @Nullable DatagramCipher[] unproven = new @Nullable DatagramCipher[KeyRing.KEYS_MAX];
 
     /**
-     * Limits how often {@link Seals} derives a new cipher for datagrams that claim to come from this peer but match
-     * none of the peer's cached ciphers.
+     * Limits how often {@link Seals} derives a new cipher for this peer. A derivation is needed when a datagram claims
+     * to come from the peer, but matches none of the peer's cached ciphers.
      */
     final TokenBucket derivations = new TokenBucket(CHALLENGES_MAX, CHALLENGE_NANOS);
 

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An incarnation is admitted once it has answered a <em>challenge</em> by sending back the token that the challenge
  * contains. Only a running process can do that. So a late datagram of an earlier incarnation is not acted on, and does
- * not displace the current incarnation. All datagrams that an incarnation sent before its answer count as replays,
- * judged by their sequence numbers. This also protects a restarted node, which has forgotten which datagrams it has
- * seen. An incarnation that was replaced is never admitted again.
+ * not displace the current incarnation. Any datagram with a lower sequence number than the answer counts as a replay.
+ * So old datagrams are rejected even after this node has restarted and forgotten which ones it had seen. An incarnation
+ * that was replaced is never admitted again.
  *
  * <p>A <em>stranger</em> is a node that is neither configured nor a member, and has missed a change of members. Like a
  * client, a stranger is challenged and admitted at its source address. This node then sends the memberships to the
@@ -54,8 +54,8 @@ final class PeerGuard {
     private static final long CLIENT_CHALLENGE_NANOS = 500_000;
 
     /**
-     * A client counts as running if it was heard within this time. By default a running client registers again every
-     * second.
+     * A client counts as running if it has sent a datagram within this time. By default a running client registers
+     * again every second.
      */
     private static final long LATELY_NANOS = 3_000_000_000L;
 
@@ -88,8 +88,8 @@ final class PeerGuard {
     }
 
     /**
-     * Adds all members to the known nodes. Removed members stay known, so that a node that was removed while it was
-     * down can be told so when it comes back.
+     * Adds all members to the known nodes. Removed members stay known. If a node was down during its removal, it can
+     * then be told of the removal when it comes back.
      */
     void use(Memberships memberships) {
         membershipNumber = memberships.number();
@@ -130,7 +130,7 @@ final class PeerGuard {
         return node.type() == settings.type() && node.id() == settings.id();
     }
 
-    /** Returns the addresses of the recently heard clients that do not speak this node's highest protocol level. */
+    /** Returns the addresses of the recently active clients that do not speak this node's highest protocol level. */
     List<String> olderClients(long nowNanos) {
         return clients.heardWithin(LATELY_NANOS, nowNanos).stream()
                 .filter(client -> client.highestLevel < settings.levels().highest())
@@ -153,7 +153,7 @@ final class PeerGuard {
      * Looks up the sender that a datagram's header names. {@link #peer} then returns that sender. No other state
      * changes, because the header may be forged.
      *
-     * @return null if such a sender may exist, otherwise the reason for rejecting the datagram
+     * @return null if the header names a plausible sender, otherwise the reason for rejecting the datagram
      */
     @Nullable
     RejectReason identify(DatagramReader header) {
@@ -301,7 +301,8 @@ final class PeerGuard {
      * Returns whether the sender of the current datagram may be challenged now, and if so counts the challenge as sent.
      *
      * <p>A sender without a configured address is challenged at the datagram's source address, which may be forged. To
-     * prevent amplification attacks, it is challenged only if its datagram is at least as long as the challenge.
+     * prevent amplification attacks, the sender is challenged only if its datagram is at least as long as the
+     * challenge.
      */
     boolean mayChallenge(DatagramReader header, long nowNanos) {
         Peer named = peer;

@@ -33,7 +33,8 @@ final class PeerLinks implements Links {
 
     /**
      * Turns links on or off according to the protocol level of the new memberships. If the node changes to another log,
-     * all queued messages are dropped, because most messages do not say which log they belong to.
+     * all queued messages are dropped. Most messages do not name their log, so they could be mistaken for messages of
+     * the new log.
      */
     void use(Memberships before, Memberships now) {
         used = now.newest().level() >= Levels.LINKS;

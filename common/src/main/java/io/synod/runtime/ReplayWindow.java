@@ -3,8 +3,9 @@ package io.synod.runtime;
 import java.util.Arrays;
 
 /**
- * Remembers which of the newest {@link #WIDTH} sequence numbers of a sender's incarnation were seen. A datagram with an
- * older number cannot be distinguished from a replay, so it counts as a replay.
+ * Detects replayed datagrams from one incarnation of a sender. It tracks the newest {@link #WIDTH} sequence numbers,
+ * and remembers which of them have been seen. A datagram with an older number cannot be distinguished from a replay, so
+ * it counts as a replay.
  */
 final class ReplayWindow {
 

@@ -8,8 +8,8 @@ package io.synod.runtime;
 public interface SideTask {
 
     /**
-     * Does the pending work on the calling thread, or leaves the work to the task's own thread. This method may take
-     * long, and must not access the node.
+     * Does the pending work on the calling thread, or leaves the work to the task's own thread. This method may take a
+     * long time, and must not access the node.
      */
     void runHere();
 

@@ -12,8 +12,8 @@ public interface Storage {
      * call or later. This method is called on the loop's thread, and is not called again before that report.
      *
      * @param number rises by one with each commit, from 1
-     * @param writes one or more writes. The store may read the list from any one thread, but only until it reports the
-     *     result
+     * @param writes one or more writes. The store may read the list on a single thread of its choice, and must stop
+     *     using the list once it reports the result
      */
     void commit(long number, List<Write> writes);
 
@@ -28,7 +28,7 @@ public interface Storage {
     /**
      * Performs the current commit on the calling thread, and reports the result before returning. If
      * {@link #leavesCommit} is true, the loop's thread calls this method after the datagrams of the round are sent. If
-     * the commit takes long, another thread takes over the loop.
+     * the commit is slow, another thread takes over the loop.
      */
     default void commitHere() {}
 }

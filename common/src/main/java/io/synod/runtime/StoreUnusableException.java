@@ -3,8 +3,8 @@ package io.synod.runtime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a node cannot or must not start on its store. The message is one line for the operator. It names the
- * directory, the problem and the remedy.
+ * Thrown when a node cannot start because its store is unusable, or unsafe to use. The message is one line for the
+ * operator. It names the directory, the problem and the remedy.
  */
 public final class StoreUnusableException extends RuntimeException {
 

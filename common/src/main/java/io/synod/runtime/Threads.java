@@ -6,8 +6,8 @@ package io.synod.runtime;
 public final class Threads {
 
     /**
-     * The longest wait for a thread. It is bounded so that a thread that is stuck in a system call or in application
-     * code cannot block the shutdown.
+     * The longest wait for a thread. Without this limit, a thread stuck in a system call or in application code would
+     * block the shutdown.
      */
     private static final long END_MILLIS_MAX = 1_000;
 

@@ -8,10 +8,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the ciphers of incarnations that have sent a valid sealed datagram but have not answered a challenge yet. When
- * the answer arrives, it can be decrypted without a second key derivation. This class also limits how many keys are
- * derived for senders that have never sent a valid datagram. Each derivation takes microseconds. Without the limit, a
- * sender that has no key of the cluster could keep the loop busy with derivations.
+ * Caches the cipher of a new sender, from its first authentic datagram until it has answered a challenge. When the
+ * answer arrives, it can be decrypted without a second key derivation. This class also limits how many keys are derived
+ * for senders that have never sent a valid datagram. Each derivation takes microseconds. Without the limit, even a
+ * sender without any of the cluster's keys could keep the loop busy with derivations.
  */
 final class UnknownSenders {
 

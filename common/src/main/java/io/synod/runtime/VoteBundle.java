@@ -8,9 +8,10 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back the votes that a peer is not waiting for, so that the votes of several instances are sent together as a
- * <em>bundle</em>. This saves work, because each datagram wakes the receiving process. Votes are held back only while
- * instances follow each other closely. Reads no clock. Not thread-safe.
+ * Holds back an acceptor's votes ({@link Accepted} messages) to one peer, so that the votes of several instances are
+ * sent together as a <em>bundle</em>. A vote is held back only if the peer is not waiting for it. Bundling saves work,
+ * because each datagram wakes the receiving process. Votes are held back only while instances follow each other
+ * closely. Reads no clock. Not thread-safe.
  */
 final class VoteBundle {
 
@@ -26,8 +27,8 @@ final class VoteBundle {
      */
     static final long HELD_NANOS_MAX = 3_999_000;
     /**
-     * The minimum time that a bundle waits for its next vote. If the wait times out, which is called a <em>lull</em>,
-     * the bundle is sent as it is.
+     * The minimum time that a bundle waits for its next vote. If no vote comes in time, the bundle is sent as it is.
+     * Such a gap between votes is called a <em>lull</em>.
      */
     static final long LULL_NANOS_MIN = 999_000;
     /** The wait for the next vote, as a multiple of the smoothed interval between votes. */
@@ -37,10 +38,10 @@ final class VoteBundle {
     /**
      * The initial length of a pause in bundling, counted in votes.
      *
-     * <p>Bundling pauses after each lull, because holding back a vote may itself have caused the lull. For example, an
-     * application may read each value from a learner before it submits the next, so that no new vote comes until the
-     * held vote is sent. If another lull follows soon after a pause, the next pause is twice as long, up to
-     * {@code PAUSE_VOTES_MAX}.
+     * <p>Bundling pauses after each lull (a timeout while waiting for the next vote), because holding back a vote may
+     * itself have caused the lull. For example, an application may read each value from a learner before it submits the
+     * next. In that case no new vote comes until the held vote is sent. If another lull follows soon after a pause, the
+     * next pause is twice as long, up to {@code PAUSE_VOTES_MAX}.
      */
     private static final int PAUSE_VOTES_AT_FIRST = 64;
     private static final int PAUSE_VOTES_MAX = 256;
@@ -91,8 +92,9 @@ final class VoteBundle {
         if (message instanceof Accepted vote) {
             count(vote, nowNanos);
         } else if (message instanceof ReadAnswer) {
-            // Pause bundling, so as not to delay the peer's linearizable read. The read may need one of this acceptor's
-            // next votes, because another acceptor's answer may name an instance that this acceptor has yet to accept.
+            // Pause bundling, so as not to delay the peer's linearizable read. Another acceptor's answer may make the
+            // read wait for an instance that this acceptor has not accepted yet. The read may then need one of this
+            // acceptor's next votes.
             votes = Math.min(votes, -PAUSE_VOTES_AT_FIRST);
         }
     }

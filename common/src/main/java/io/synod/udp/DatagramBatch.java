@@ -19,7 +19,7 @@ public final class DatagramBatch {
 
     /**
      * The maximum number of datagrams that Linux returns in one call. A batch has this many spare slots, because the
-     * last call may take it beyond {@code datagramsMax}.
+     * last receive call may fill the batch beyond {@code datagramsMax}.
      */
     private static final int RECEIVED_TOGETHER_MAX = 128;
 

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A flood begins when many datagrams are refused. At first the node still reads everything, and gives each source of
  * valid datagrams its own socket ({@link SourceSockets}). All other sources are called <em>unknown</em>. After this
- * first phase, the node spends only a small share of its time on reading from unknown sources. The flood ends when that
- * share has been enough to keep up with them for a while. Reads no clock. Not thread-safe.
+ * first phase, the node spends only a small share of its time on reading from unknown sources. The flood ends once the
+ * node has kept up with the unknown sources for a while, despite this limit. Reads no clock. Not thread-safe.
  */
 final class FloodControl {
 
@@ -60,8 +60,8 @@ final class FloodControl {
     }
 
     /**
-     * Returns the time at which unknown sources may next be read. The time applies only while {@link #isLimited} is
-     * true.
+     * Returns when the node may next read datagrams from unknown sources. The time applies only while
+     * {@link #isLimited} is true.
      */
     long nextReadNanos() {
         return nextReadNanos;

@@ -91,9 +91,9 @@ final class FloodGuard {
     }
 
     /**
-     * Fills an empty batch from the per-source sockets and the common socket, alternating which of them go first. The
-     * per-source sockets are always read. The common socket is read only when {@link FloodControl} allows it, and fills
-     * at most half of the batch.
+     * Fills an empty batch from the per-source sockets and the common socket (the node's normal socket). Successive
+     * calls alternate between reading the common socket first and reading it last. The per-source sockets are always
+     * read. The common socket is read only when {@link FloodControl} allows it, and fills at most half of the batch.
      */
     void receive(DatagramBatch batch, int datagramsMax) throws IOException {
         begunNanos = nanoClock.getAsLong();
@@ -152,8 +152,8 @@ final class FloodGuard {
 
     /**
      * Ends the flood in two steps. The first call counts the kernel's drops at the per-source sockets, and the second
-     * call closes those sockets. Between the calls, the loop reads the datagrams that arrived during the slow count.
-     * They would otherwise be lost with the sockets.
+     * call closes those sockets. Counting is slow, and datagrams keep arriving meanwhile. The loop reads those
+     * datagrams between the two calls, so that they are not lost when the sockets are closed.
      */
     private void endOnceCounted() throws IOException {
         if (areDropsCounted) {
@@ -213,7 +213,7 @@ final class FloodGuard {
         socketsOpen = sockets.size();
     }
 
-    /** Shortens a wait so that it ends when unknown sources may be read again. */
+    /** Shortens a wait so that it ends when the node may again read datagrams from unknown sources. */
     long waitNanos(long nanosMax) {
         long nowNanos = nanoClock.getAsLong();
         return control.isLimited(nowNanos) ? Math.min(nanosMax, control.nextReadNanos() - nowNanos) : nanosMax;

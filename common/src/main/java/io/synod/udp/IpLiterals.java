@@ -20,7 +20,7 @@ public final class IpLiterals {
     public static InetAddress parse(String text) {
         try {
             if (text.contains(":")) {
-                // The JDK never looks up a text in brackets as a host name.
+                // The brackets keep the JDK from looking up the text as a host name.
                 return InetAddress.getByName(text.startsWith("[") ? text : "[" + text + "]");
             }
             return InetAddress.getByAddress(ipv4(text));

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads how many datagrams Linux dropped at a full receive buffer. The count is the last column of
+ * Reads how many datagrams Linux dropped because a receive buffer was full. The count is the last column of
  * {@code /proc/net/udp}.
  */
 final class KernelDrops {
@@ -27,7 +27,7 @@ final class KernelDrops {
      * system does not count them.
      *
      * @param local the address that the sockets are bound to. For the wildcard address only the port is compared,
-     *     because such a socket gets a specific address once it is connected
+     *     because a socket bound to the wildcard gets a specific address once it is connected
      * @param remote the address that the socket is connected to; null for all sockets at the local address, connected
      *     or not
      */

@@ -5,7 +5,7 @@ import java.net.UnknownHostException;
 import java.security.Security;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves a host name. It is never called on the loop's thread, so it may take long. */
+/** Resolves a host name. It is never called on the loop's thread, so it may take a long time. */
 @FunctionalInterface
 public interface NameResolver {
 
@@ -17,8 +17,8 @@ public interface NameResolver {
      * is left alone, because the application must have set it.
      */
     static NameResolver system() {
-        // Respect a time that the application has set by this system property. Setting the security property would
-        // override it.
+        // If the application has set the cache time through this system property, keep that time. Setting the security
+        // property below would override it.
         if (System.getProperty("sun.net.inetaddr.ttl") == null) {
             replaceDefault("networkaddress.cache.ttl", null, "5");
         }

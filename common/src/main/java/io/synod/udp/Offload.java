@@ -21,8 +21,8 @@ final class Offload {
     private static final String LINKING = "NIO (the native calls are being linked)";
 
     /**
-     * Once sending several datagrams in one call has failed for this many destinations, it is turned off for all
-     * destinations.
+     * Sending several datagrams in one call can fail for a destination. After it has failed for this many destinations,
+     * the endpoint stops trying it altogether.
      */
     private static final int EXCEPTED_MAX = 64;
 
@@ -68,8 +68,8 @@ final class Offload {
 
     private void link() {
         try {
-            // The first call of a method handle is slow too, so this background thread calls each handle once. The
-            // descriptor -1 is invalid, so the calls have no effect.
+            // Like linking, the first call of a method handle is slow, so this background thread calls each handle
+            // once. The descriptor -1 is invalid, so the calls have no effect.
             SocketCalls calls = new SocketCalls();
             calls.recvmsg(-1, 0);
             calls.sendmsg(-1, 0);

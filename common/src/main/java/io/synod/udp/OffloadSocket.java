@@ -11,9 +11,9 @@ import java.nio.channels.DatagramChannel;
 /**
  * Sends and receives many datagrams in one system call, on the socket of a {@link DatagramChannel}. With
  * {@code UDP_SEGMENT}, the kernel or the network card splits one buffer into a run of datagrams of equal length. With
- * {@code UDP_GRO}, the kernel uses one buffer to return datagrams that arrived together (udp(7)). The struct layouts
- * are those of 64-bit Linux. The methods are synchronized, so that no call can use a descriptor that another thread has
- * closed.
+ * {@code UDP_GRO}, datagrams that arrived together are returned in one buffer. See udp(7) for both options. The struct
+ * layouts are those of 64-bit Linux. The methods are synchronized, so that no call can use a descriptor that another
+ * thread has closed.
  */
 final class OffloadSocket {
 

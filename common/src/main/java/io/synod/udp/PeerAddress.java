@@ -48,7 +48,7 @@ public record PeerAddress(String host, int port) {
         }
     }
 
-    /** Looks up the host name with the resolver, which may take long. */
+    /** Looks up the host name with the resolver, which may take a long time. */
     InetSocketAddress resolve(NameResolver resolver) throws UnknownHostException {
         return new InetSocketAddress(resolver.resolve(host), port);
     }

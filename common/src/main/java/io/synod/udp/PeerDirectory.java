@@ -94,8 +94,8 @@ public final class PeerDirectory implements AutoCloseable {
      *
      * @param peers the configured nodes
      * @param resolver looks up names
-     * @param onMove is called with a peer and its previous address when the peer gets a new address. It is also called
-     *     when a lookup fails for a peer that has no address yet. It runs on the directory's thread
+     * @param onMove is called when a peer gets a new address, and receives the peer and its previous address. It is
+     *     also called when a lookup fails for a peer that has no address yet. It runs on the directory's thread
      */
     public PeerDirectory(Map<NodeId, PeerAddress> peers, NameResolver resolver,
             BiConsumer<Peer, @Nullable InetSocketAddress> onMove) {

@@ -42,8 +42,8 @@ final class SourceSockets {
     static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * A source's new socket counts as broken if it has received nothing after this long, although the source's
-     * datagrams keep arriving at the common socket.
+     * How long a source's new socket may take to receive its first datagram. If the source's datagrams still arrive
+     * only at the common socket after this time, the new socket counts as broken.
      */
     static final long UNUSED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -212,7 +212,7 @@ final class SourceSockets {
         selector.selectNow(ready -> {});
     }
 
-    /** Receives from the socket of a key that the selector found ready. */
+    /** Receives datagrams from one source's socket, after the selector has reported that socket's key as ready. */
     void drain(SelectionKey key, FloodGuard.Drain drain, DatagramBatch batch, int datagramsMax, long nowNanos)
             throws ClosedChannelException {
         if (key.attachment() instanceof SourceSocket socket) {

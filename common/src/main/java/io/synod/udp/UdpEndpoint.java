@@ -146,8 +146,8 @@ public final class UdpEndpoint implements AutoCloseable {
     /**
      * Sets a listener for the description that {@link #path} returns. The listener is called as soon as offload or NIO
      * is chosen, and again whenever the description changes. The listener may be called on any thread. If the endpoint
-     * is not open, this method does nothing rather than throw, because a loop can fail and close its endpoint while the
-     * node is still starting.
+     * is not open, this method does nothing rather than throw. The reason is that a loop can fail and close its
+     * endpoint while the node is still starting.
      */
     public void watchPath(Consumer<String> listener) {
         Socket s = socket;

@@ -8,9 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An atomic write to the log. It consists of values, conditions, and moves, which change the stored positions of
- * consumers. Either all these parts take effect at one place in the log, or none does. An {@code Append} is immutable,
- * so each method returns a new append. The limits on an append are checked when it is
+ * An atomic write to the log. It consists of values, conditions and moves. A move changes the stored position of a
+ * {@linkplain LogConsumer consumer}. Either all these parts take effect at one place in the log, or none does. An
+ * {@code Append} is immutable, so each method returns a new append. The limits on an append are checked when it is
  * {@linkplain Log#append(Append) appended}.
  *
  * <pre>{@code

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a method of a replicated object's interface as a command, which changes the state. Each call is stored in the
- * log, and every copy runs each call once. All copies run the calls in the same order.
+ * log, and every copy of the object runs each call once. All copies run the calls in the same order.
  *
  * <p>A command must therefore depend only on its arguments, the state and {@link CommandContext}. It must not read a
  * clock, draw random numbers or rely on the order of a {@code HashMap}. If a command throws, the exception is its

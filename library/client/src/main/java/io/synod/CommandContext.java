@@ -10,8 +10,8 @@ import java.util.function.Consumer;
  * Lets the code of a replicated object read the time and the active version, set timers and emit events. Except for
  * {@link #isReplay}, each method gives the same answer at every copy during the same command.
  *
- * <p>The methods work only on a thread on which the library is currently running the object's code, such as a command.
- * Anywhere else they throw {@link IllegalStateException}.
+ * <p>The methods work only while the library is running the object's code, such as a command, and only on the thread
+ * that runs that code. Anywhere else they throw {@link IllegalStateException}.
  *
  * <pre>{@code
  * public void hold(String seat, String user) {
@@ -35,7 +35,7 @@ public final class CommandContext {
     }
 
     /**
-     * Returns the log's time at the current command, in whole milliseconds. The log's time comes from the acceptors'
+     * Returns the log's time for the current command, in whole milliseconds. The log's time comes from the acceptors'
      * clocks, and is the same at every copy. In a query, this method returns the time of the object's last command or
      * timer. The time goes backwards only when a majority of the acceptors' clocks are set back by more than a minute.
      *
@@ -68,10 +68,10 @@ public final class CommandContext {
     }
 
     /**
-     * Sets a timer that runs a command once at every copy, after a delay that is measured in the log's time. When the
-     * timer is due, its command runs before the next command in the log. If no other command comes, the timer's command
-     * still runs within about 100 ms, provided that at least one copy is running. Timers are part of the state. Only a
-     * command or a migration may set a timer.
+     * Sets a timer that runs a command after a delay. Every copy of the object runs the command once. The delay is
+     * measured in the {@linkplain #now log's time}. When the timer is due, its command runs before the next command in
+     * the log. If no other command comes, the timer's command still runs within about 100 ms, provided that at least
+     * one copy is running. Timers are part of the state. Only a command or a migration may set a timer.
      *
      * @param key the timer's name. An existing timer with the same key is replaced
      * @param delay at most 365,000 days. A delay below one millisecond counts as one millisecond

@@ -57,9 +57,9 @@ public final class ConflictException extends SynodException {
     }
 
     /**
-     * Writes the conflicts as plain data, so that earlier versions of the library can still read this exception. They
-     * skip plain data after the fields, but would fail on a {@link Conflict} object, which is not serializable in those
-     * versions.
+     * Writes the conflicts as plain data, so that earlier versions of the library can still read this exception. Those
+     * versions skip any plain data after the fields. They would fail on a serialized {@link Conflict}, because their
+     * {@code Conflict} class is not serializable.
      */
     private void writeObject(ObjectOutputStream out) throws IOException {
         out.defaultWriteObject();

@@ -6,8 +6,8 @@ import java.util.List;
  * The values that the selected streams had when they were read, oldest first.
  *
  * @param streams the names of the streams that were read, including any prefixes such as {@code booking-*}
- * @param next the position up to which the log was searched. The entries include every retained value of the
- *     streams from the start of the read up to this position, so a later read can continue here
+ * @param next the position up to which the log was searched. The entries include all retained values of the streams,
+ *     from the start of the read up to this position. A later read can continue from here
  * @param isComplete false if retention has dropped the beginning of the log, so that earlier values of the streams may
  *     be missing
  */

@@ -69,8 +69,8 @@ public final class LocalCopy<T> {
     /**
      * Runs a call.
      *
-     * @throws IllegalStateException if this copy does not know the command, or cannot continue after the command. After
-     *     this exception, do not run another call on this copy
+     * @throws IllegalStateException if this copy does not recognize the command, or cannot continue after the command.
+     *     After this exception, do not run another call on this copy
      */
     public Outcome apply(byte[] call) {
         Invocation called = copy.decode(call);

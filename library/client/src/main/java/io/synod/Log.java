@@ -52,11 +52,11 @@ public final class Log<T> {
      * proposer if it has to. The values of one thread appear in the log in the order in which the thread appended them.
      * The call blocks while 16 MB of earlier values are still waiting for their outcome.
      *
-     * @return a future of the value's position. The library has to ask a learner for the index. If none answers in
-     *     time, the index is reported as 0, and only the {@linkplain Position#instance instance} is reliable. The
-     *     future fails with a {@link RefusedException} if the value is certainly not in the log, and with an
-     *     {@link UnknownOutcomeException} if the value may be in the log. Callbacks of the future run on a thread of
-     *     this library, and should not block that thread
+     * @return a future of the value's position. The library has to ask a learner for the position's
+     *     {@linkplain Position#index index}. If no learner answers in time, the index is reported as 0, and only the
+     *     {@linkplain Position#instance instance} is reliable. The future fails with a {@link RefusedException} if the
+     *     value is certainly not in the log, and with an {@link UnknownOutcomeException} if the value may be in the
+     *     log. Callbacks of the future run on a thread of this library, and should not block that thread
      */
     public CompletableFuture<Position> append(T value) {
         return submit(Labels.NONE.attachTo(encoded(value)), null);
@@ -101,12 +101,13 @@ public final class Log<T> {
      * streams.
      *
      * <p>A condition names a position that you read earlier. Restoring the log from a backup can make that position
-     * invalid, so the call may wait while a learner checks it. The check is skipped if this connection has completed an
-     * atomic append to that position's log in the last two seconds.
+     * invalid, so the call may wait while a learner checks the position. The check is skipped if this connection has
+     * completed an atomic append to the same log in the last two seconds, because a restore takes longer than that.
      *
-     * <p>The cluster checks conditions against a table of recently written streams only. So it may refuse a condition
-     * with an old position although the stream is unchanged. The library then submits the append again with a newer
-     * position. In that case the append can end up in the log after values that the same thread appended later.
+     * <p>The cluster checks conditions against a table that holds only recently written streams. If a stream has
+     * dropped out of that table, a condition with an old position may be refused although the stream is unchanged. The
+     * library then submits the append again with a newer position. In that case the append can end up in the log after
+     * values that the same thread appended later.
      *
      * @return a future of the position of the first value; the other values follow in the same
      *     {@linkplain Position#instance instance}. For an append without values, the future has the position that a
@@ -294,8 +295,8 @@ public final class Log<T> {
 
     /**
      * Returns a reader for the values that are appended from now on. The call waits until the acceptors have reported
-     * where the log ends. If too few acceptors answer within 15 seconds, the reader instead begins wherever its
-     * learner's log ends at the time of the first read.
+     * where the log ends. If too few acceptors answer within 15 seconds, the starting point is chosen at the first read
+     * instead: the reader begins at the end of the log as its learner knows it at that moment.
      */
     public LogReader<T> readNew() {
         appender.submitAll();

@@ -79,8 +79,8 @@ public final class LogConsumer<T> implements AutoCloseable {
 
     /**
      * Reads as {@link #forEach} does, and writes a result for each value to the log exactly once. The function
-     * {@code step} returns the result as an append, and the consumer moves past the value as part of that append. If
-     * the step adds a condition that fails, the step is called again with the same value.
+     * {@code step} returns the result as an append, and the consumer moves past the value as part of that append. If a
+     * condition of the returned append fails, {@code step} is called again with the same value.
      *
      * @param step returns the append for a value, or null if there is nothing to append
      */

@@ -1,8 +1,8 @@
 package io.synod;
 
 /**
- * Thrown when this process's version of a replicated object is not active yet. If you called a command, it has
- * certainly not run, and you may call it again after the activation.
+ * Thrown when this process's {@link Version} of a replicated object has not been activated yet. If you called a
+ * command, it has certainly not run, and you may call it again after the activation.
  */
 public final class NotActiveException extends SynodException {
 

@@ -30,8 +30,8 @@ public record Position(String log, long instance, int index) {
     }
 
     /**
-     * Returns the first position after a read point. A read point is the instance up to which a linearizable read must
-     * see the log.
+     * Returns the first position after a read point. A read point is the last instance that a linearizable read is
+     * required to see.
      */
     static Position after(ReadPoint point) {
         return of(point.logId(), point.instance() + 1, 0);

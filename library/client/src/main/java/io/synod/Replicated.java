@@ -128,9 +128,9 @@ public final class Replicated<T> implements AutoCloseable {
     }
 
     /**
-     * Adds a listener for the events that commands {@linkplain CommandContext#emit emit} from now on, whichever process
-     * calls those commands. The listener does not get the events of commands that this copy only replays, for example
-     * after a restart.
+     * Adds a listener for {@linkplain CommandContext#emit events}. The listener gets the events of all future commands,
+     * whichever process calls them. The listener does not get the events of commands that this copy only replays, for
+     * example after a restart.
      *
      * <p>Listeners run one at a time, in the order of the log, on a thread of their own. They may call this replicated
      * object. Listeners can miss events, for example when they are 100,000 events behind. {@link Synod#copyWarnings}

@@ -1,7 +1,7 @@
 package io.synod;
 
 /**
- * Counts the outcomes of the values that a process has appended and of the commands that it has called.
+ * Counts the values and commands that a process has submitted, grouped by outcome.
  *
  * @param decided how many values and commands are in the log
  * @param refused how many values and commands are certainly not in the log

@@ -122,8 +122,8 @@ public final class Synod implements AutoCloseable {
      * Starts a client node.
      *
      * @param forApplication true for the node that appends the application's values, false for the node that submits
-     *     commands. The application needs each value's full position, so its node may have to ask a learner for the
-     *     index
+     *     commands. The application needs each value's full position, so the node for values may have to ask a learner
+     *     for the value's index within its instance
      */
     private OwnNode start(boolean forApplication) {
         try {
@@ -185,7 +185,7 @@ public final class Synod implements AutoCloseable {
         return replicated;
     }
 
-    /** Returns counts of the outcomes of the values and commands that this process has submitted. */
+    /** Returns how many values and commands this process has submitted, grouped by outcome. */
     public synchronized Statistics statistics() {
         return new Statistics(sum(Appender::decided), sum(Appender::refused), sum(Appender::unknown),
                 sum(Appender::bytesUnderWay));

@@ -16,14 +16,14 @@ interface LockTable {
      *
      * @param process the random id of the process that asked for the lock
      * @param number the number that the process gave its request
-     * @param fence the fencing number
+     * @param fence the fencing number, which identifies this grant of the lock and is higher than all earlier ones
      * @param renewals how often the holder has renewed the lock
      * @param leaseMillis how long the holder keeps the lock without a renewal
      */
     record Holder(long process, long number, long fence, long renewals, long leaseMillis) {}
 
     /**
-     * Grants a free lock and returns the fencing number, or returns 0 if the lock is held. In that case, if
+     * Grants a free lock and returns the fencing number, or returns 0 if the lock is held. If the lock is held and
      * {@code waits} is true, the request joins the lock's queue. It stays there until it is granted or {@link #leave}
      * removes it.
      */

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each lock is a lease, so a process that ends or hangs loses its locks. When a waiting process has seen no renewal
  * for the length of the lease, it takes the lock from the holder. The waiting process measures that time with its own
- * clock. If the last renewal came before the waiting process started, that process uses the log's time instead.
+ * clock. If the last renewal came before the waiting process started, that process uses the timestamps in the log
+ * instead.
  *
  * <pre>{@code
  * Locks locks = new Locks(synod, "locks");
@@ -155,8 +156,8 @@ public final class Locks implements AutoCloseable {
     }
 
     /**
-     * Withdraws a request for which the caller no longer waits. If the request has reached the log, it could otherwise
-     * get the lock, and block other processes until its lease runs out.
+     * Withdraws a request for which the caller no longer waits. An abandoned request that has reached the log could
+     * still get the lock, and block other processes until its lease runs out.
      */
     private void withdraw(String key, long number) {
         try {

@@ -47,7 +47,10 @@ final class LocksInMemory implements LockTable {
     /** A holder, and the {@link System#nanoTime} at which this process saw the holder's grant or last renewal. */
     private record Heard(Holder holder, long nanos) {}
 
-    /** A margin for intervals measured in the log's time, on which two leaders may disagree by this much. */
+    /**
+     * How far two leaders may disagree about the log's time. This margin is subtracted from intervals that are measured
+     * in the log's time.
+     */
     private static final long TIME_ERROR_MILLIS = 1_000;
 
     private final transient Map<String, Heard> heard = new HashMap<>();

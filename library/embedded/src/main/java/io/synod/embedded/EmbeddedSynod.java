@@ -94,8 +94,8 @@ public final class EmbeddedSynod {
         }
 
         /**
-         * Keeps the node's state in memory only. A member that restarts has then forgotten its earlier votes, so it
-         * does not vote again until you run {@code synod rejoin}.
+         * Keeps the node's state in memory only. With this setting, a member that restarts forgets its earlier votes,
+         * so it does not vote again until you run {@code synod rejoin}.
          */
         public Builder inMemory() {
             inMemory = true;
@@ -103,15 +103,15 @@ public final class EmbeddedSynod {
         }
 
         /**
-         * Sets the file with the cluster's keys, which encrypt and authenticate datagrams. Unless a member uses only
-         * the loopback interface, it needs this file.
+         * Sets the file with the cluster's keys, which encrypt and authenticate datagrams. The file is optional if the
+         * member uses only the loopback interface, and required otherwise.
          */
         public Builder keyFile(Path file) {
             return property(PaxosProperties.KEY_FILE.name(), file.toString());
         }
 
         /**
-         * Sets the file that lists the tokens that this member accepts from HTTP callers. The file has one line
+         * Sets the file of accepted tokens, against which this member checks its HTTP callers. The file has one line
          * {@code NAME:ROLE:HASH} for each token.
          */
         public Builder tokensFile(Path file) {

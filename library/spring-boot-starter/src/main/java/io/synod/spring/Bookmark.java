@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.integration.metadata.MetadataStore;
 
-/** The place where an inbound channel adapter stores the position at which it continues to read. */
+/** Stores the read position of an inbound channel adapter, so that the adapter can resume from there. */
 sealed interface Bookmark {
 
     /** Returns the position; null if none was stored. */

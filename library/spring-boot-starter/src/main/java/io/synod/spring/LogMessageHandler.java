@@ -22,15 +22,15 @@ import org.springframework.util.MimeType;
 
 /**
  * An outbound channel adapter that appends the payload of each message to the log, and returns once the payload is in
- * the log. A message that has the header {@link #KEY} is safe to send again. Thread-safe.
+ * the log. A message with an idempotency key in the header {@link #KEY} is safe to send again. Thread-safe.
  *
  * <p>A value gets streams and headers only if the application asks for them, through {@link #setStreams},
  * {@link #setHeaderPatterns} or the header {@link #STREAMS}. Otherwise it is a plain value, so the adapter also works
  * with a cluster that does not support streams.
  *
  * <p>If the application asks for streams or headers, the adapter also copies the tracing headers {@code traceparent}
- * and {@code tracestate} to the value. Messages with an idempotency key are an exception. A retry usually has different
- * tracing headers, and the log would refuse it as a different value under the same key.
+ * and {@code tracestate} to the value. It does not copy them if the message has an idempotency key. A retry usually has
+ * different tracing headers, and the log would refuse the retry as a different value under the same key.
  */
 public final class LogMessageHandler<T> extends AbstractMessageHandler {
 
@@ -128,8 +128,8 @@ public final class LogMessageHandler<T> extends AbstractMessageHandler {
     }
 
     /**
-     * Returns the message headers to copy to the value. The headers are sorted, so that a message that is repeated
-     * under an idempotency key is encoded as the same bytes.
+     * Returns the message headers to copy to the value. The headers are sorted, so that a retry under the same
+     * idempotency key produces the same bytes.
      */
     private Map<String, String> headersOf(Message<?> message, boolean carriesTrace) {
         HeaderPatterns patterns = headerPatterns;

@@ -39,13 +39,16 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     public static final String TIME = "synod_time";
 
     /**
-     * The header with the names of a value's streams; absent if it has none. It is deliberately not
-     * {@link LogMessageHandler#STREAMS}, which would make an outbound adapter in the same flow append to the streams
-     * that the flow reads.
+     * The header with the names of a value's streams; absent if it has none. Its name deliberately differs from
+     * {@link LogMessageHandler#STREAMS}. Otherwise an outbound adapter in the same flow would append each value back to
+     * the streams that it came from.
      */
     public static final String RECEIVED_STREAMS = "synod_receivedStreams";
 
-    /** The header with the map of all headers of a value. This header is absent if the value has no headers. */
+    /**
+     * The message header that holds a map of all headers stored with the value in the log. It is absent if the value
+     * has no headers.
+     */
     public static final String RECEIVED_HEADERS = "synod_receivedHeaders";
 
     private static final Duration WAIT = Duration.ofSeconds(1);
@@ -252,7 +255,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
         /**
          * Advances the position past the part of the log that had no values for this adapter. Without this step, the
          * stored position would stand still while the adapter's streams get no values. The adapter's consumer would
-         * then seem to lag, and retention would eventually drop the stored position.
+         * then seem to lag, and retention would eventually drop the part of the log that the stored position points to.
          */
         private void keepUp(@Nullable Position searched) {
             if (searched != null && (isFiltered || bookmark instanceof Bookmark.InLog<?>)
@@ -272,7 +275,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
                 bookmark.move(stored, next);
             } catch (ConflictException e) {
                 // The consumer is not where this adapter expected, so load its position again. Either someone else has
-                // moved it, or an earlier move by this adapter succeeded without an answer.
+                // moved it, or this adapter moved it earlier and never got the confirmation.
                 next = null;
                 isStored = true;
                 throw e;

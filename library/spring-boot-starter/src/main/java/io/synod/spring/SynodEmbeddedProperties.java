@@ -15,8 +15,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param members the host:port of all members of the cluster. Without members, the replica is a single node and listens
  *     on no port
  * @param id the index of this process in the list of members, from 0
- * @param keyFile the file with the cluster's keys. Unless a member uses only the loopback interface, it needs this file
- * @param tokensFile the file that lists the tokens that this member accepts from HTTP callers
+ * @param keyFile the file with the cluster's keys. The file is optional if the member uses only the loopback interface,
+ *     and required otherwise
+ * @param tokensFile the file of accepted tokens, against which this member checks its HTTP callers
  * @param sslBundle the SSL bundle that this member uses for HTTPS, both as a server and as a client
  */
 @ConfigurationProperties(prefix = "synod.embedded", ignoreUnknownFields = false)

@@ -12,8 +12,8 @@ import org.springframework.boot.health.contributor.Health;
 
 /**
  * Reports the health of the connection to the cluster. The status is down if a channel adapter or a copy of a
- * replicated object has failed. It is also down if no quorum of acceptors answers a request for the end of the log.
- * Warnings about copies appear as details, and do not change the status.
+ * replicated object has failed. It is also down if the indicator asks the acceptors where the log ends, and fewer than
+ * a quorum answer. Warnings about copies appear as details, and do not change the status.
  */
 final class SynodHealthIndicator extends AbstractHealthIndicator {
 

@@ -20,7 +20,7 @@ public final class SynodLockRegistry implements RenewableLockRegistry<SynodLock>
     private final Map<String, WeakReference<SynodLock>> known = new ConcurrentHashMap<>();
     /**
      * Strong references to the locks that are held. They keep those locks from being garbage-collected, so that
-     * {@link #obtain} returns the same lock to the thread that unlocks.
+     * {@link #obtain} returns the same object when the holder looks up its lock again to unlock it.
      */
     private final Set<SynodLock> held = ConcurrentHashMap.newKeySet();
 

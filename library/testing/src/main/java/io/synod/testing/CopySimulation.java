@@ -38,15 +38,15 @@ import org.jspecify.annotations.Nullable;
 public final class CopySimulation<T> {
 
     /**
-     * How long after the start of the simulation the first few runs are replayed, at the earliest. The replay exposes
+     * The minimum delay between the start of the simulation and the replay of its first few runs. The replay exposes
      * code that reads a clock. The delay is just over a second, so that even a clock that counts whole seconds has
      * advanced.
      */
     private static final long LATER_MILLIS = 1_010;
     private static final int REPEATED_LATER = 3;
     /**
-     * How often the first few runs are replayed. A single replay is so short that a clock could happen to give the same
-     * results as in the original run.
+     * How many times the first few runs are replayed. A single replay is so short that a clock could happen to give the
+     * same results as in the original run.
      */
     private static final int REPEATS = 8;
 

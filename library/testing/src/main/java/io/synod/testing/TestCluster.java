@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * A fresh cluster inside the test's process. The test can kill, pause and cut off the cluster's members. The cluster
  * opens no port, so any number of clusters can run side by side. Its members are real replicas. Their stores are in a
  * temporary directory, which {@link #close} deletes. Members are numbered from 0, and a method throws
- * {@link IllegalArgumentException} for a number that no member has. Thread-safe.
+ * {@link IllegalArgumentException} for a number that is out of range. Thread-safe.
  *
  * <p>{@link SynodTest} gives such a cluster to each JUnit test, and {@link AutoConfigureSynod} gives one to a Spring
  * test.
