@@ -57,7 +57,8 @@ public final class ClientNode implements AutoCloseable {
     }
 
     /**
-     * Creates a node and starts it at once. Use this method if {@code outputs} does not need the node's loop.
+     * Creates a node and starts it at once. If {@code outputs} needs a reference to the node's loop, use
+     * {@link #of(ClusterFile, Role)} instead.
      *
      * @param outputs takes the role's outputs, on the loop's thread
      * @throws IOException if no UDP socket can be opened
@@ -81,7 +82,10 @@ public final class ClientNode implements AutoCloseable {
         return of(settings, cluster.keys(), socket(udp, cluster.addresses()), role);
     }
 
-    /** Returns the settings of a new incarnation of a client. */
+    /**
+     * Returns the settings for a new client. Each call draws a new incarnation, the random number that identifies the
+     * client.
+     */
     public static NodeSettings settings(ClusterAddresses cluster, int datagramBytesMax) {
         return NodeSettings.of(NodeType.CLIENT, 0, new SecureRandom().nextLong() | 1, cluster.clusterId(),
                 cluster.layout(), datagramBytesMax).withLevels(SpokenLevels.ofThisProcess());

@@ -194,8 +194,8 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
     /**
      * Returns how many learners must hold an instance before a nearly full acceptor trims it.
      *
-     * @param size the configured number of learners. If it is null, the result is {@code trim}; if both are null, the
-     *     result is 1
+     * @param size the value of {@code paxos.quorum.trim-min}. If it is null, the result is {@code trim}; if both are
+     *     null, the result is 1
      * @param trim the size of the trim quorum; null for a majority
      */
     public int trimMin(@Nullable Integer size, @Nullable Integer trim) {
@@ -232,9 +232,9 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
     }
 
     /**
-     * Returns the number that identifies the cluster in every datagram. The number depends only on the cluster's name
-     * and on whether the cluster consists of replicas, so it stays the same when members change. The number is the
-     * first 8 bytes of a SHA-256. {@code docs/wire-format.md} specifies the input.
+     * Returns the number that identifies the cluster in every datagram. The number is computed from just two things:
+     * the cluster's name, and whether the cluster consists of replicas. So it stays the same when members change. It is
+     * the first 8 bytes of a SHA-256. {@code docs/wire-format.md} specifies the input.
      */
     public long clusterId() {
         byte[] text = name.getBytes(StandardCharsets.UTF_8);

@@ -85,8 +85,8 @@ public final class ClusterFile {
         this.addresses = ClusterAddresses.of(values);
         this.quorums = addresses.quorums(values.find(QUORUM_PHASE1), values.find(QUORUM_PHASE2));
         this.timing = ClusterTiming.of(values);
-        // Ignore paxos.cluster.continues if it has a ${...} placeholder, which only a service can fill in. The client
-        // then learns about the former logs from the running cluster.
+        // Ignore paxos.cluster.continues if it has a ${...} placeholder, which only a service can fill in. The property
+        // lists the cluster's former logs, and the client can also learn about those from the running cluster.
         boolean filledIn = values.named(CONTINUES.name()).stream().anyMatch(Setting::hasPlaceholder);
         this.continuation = filledIn ? null : continuation(values);
         values.named(HTTP).forEach(setting -> http.put(PropertyNames.uniform(setting.name()), httpAddress(setting)));
@@ -226,7 +226,10 @@ public final class ClusterFile {
         return addresses;
     }
 
-    /** Returns the nodes that the file itself names, and omits the nodes that exist only by default. */
+    /**
+     * Returns the nodes that the file names explicitly. Nodes that exist only because of a default setting are left
+     * out.
+     */
     public List<NodeId> namedNodes() {
         boolean hasHost = values.find(PaxosProperties.HOST) != null;
         return addresses.addresses().keySet().stream()
@@ -267,8 +270,8 @@ public final class ClusterFile {
     }
 
     /**
-     * The id of the learner (or replica) that commands ask first to trim the log; below 0 if the file says that the
-     * cluster has no such learner.
+     * The id of the learner (or replica) to which commands send a trim request first. The id is negative if the file
+     * says that no learner is to be asked.
      */
     public int trimmer() {
         Integer trimmer = number(TRIMMER);
@@ -358,8 +361,8 @@ public final class ClusterFile {
      * Returns the numeric address to bind a client's socket to. A socket at that address can reach all nodes, whether
      * they use IPv4, IPv6 or both.
      *
-     * @throws ConfigurationException if other hosts can reach that address, and the configuration neither provides keys
-     *     nor explicitly allows plain text
+     * @throws ConfigurationException if other hosts can reach that address but no keys are configured. Setting
+     *     {@code paxos.security.allow-plaintext} turns this check off
      */
     public String bindAddress() {
         boolean ipv6 = hasIpv6();
@@ -401,7 +404,7 @@ public final class ClusterFile {
      * {@link ServiceCalls#CA_FILE} override them.
      *
      * @param token a token file that overrides both the environment and the cluster file; null for none
-     * @throws ConfigurationException if a file that is named cannot be used
+     * @throws ConfigurationException if the token file or the certificate file cannot be used
      */
     public ServiceCalls calls(@Nullable Path token) {
         return ServiceCalls.of(token == null ? file(ServiceCalls.TOKEN_FILE, TOKEN_FILE) : token,

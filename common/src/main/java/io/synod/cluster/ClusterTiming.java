@@ -22,8 +22,9 @@ public record ClusterTiming(Duration heartbeatInterval, Duration leaderTimeout, 
     public static final ClusterTiming USUAL = of(new PropertyValues(List.of(), false));
 
     /**
-     * The prefix of the environment variables that set a cluster's intervals and timeouts. Their values are copied into
-     * the cluster file when it is written, so changing them later does not affect the file.
+     * The prefix of the environment variables that set a cluster's intervals and timeouts. The values of these
+     * variables are copied into the cluster file when that file is written. Changing a variable later does not affect
+     * the file.
      */
     public static final String ENVIRONMENT = "PAXOS_TIMING_";
 

@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record HttpToken(String name, HttpRole role, byte[] hash) {
 
-    /** The length of the shortest possible token. Such a token encodes 32 bytes in URL-safe Base64, without padding. */
+    /**
+     * The minimum length of a token, in characters. This is the length of 32 bytes in URL-safe Base64 without padding.
+     */
     public static final int CHARS_MIN = 43;
     /** A token that is longer than this is refused without being checked. */
     public static final int CHARS_MAX = 512;

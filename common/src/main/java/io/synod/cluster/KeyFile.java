@@ -45,8 +45,9 @@ public final class KeyFile {
 
     /**
      * Returns a fingerprint of each key, so that a client can check whether its keys match the cluster's. Nodes hold
-     * cluster keys, while clients hold client keys that are derived from them. To get the same fingerprint, both sides
-     * hash the client key and take the first bytes. The fingerprint reveals neither key.
+     * cluster keys, while clients hold client keys that are derived from the cluster keys. A fingerprint is the first
+     * bytes of a hash of the client key, so nodes and clients compute the same fingerprint. The fingerprint reveals
+     * neither key.
      */
     public static List<String> fingerprints(KeyRing ring) {
         return ring.keys().stream()

@@ -8,9 +8,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks every second whether a node's key file has changed, and switches the node to the new keys. A file that is
- * unreadable or malformed changes nothing. The check compares the file's contents and not its modification time,
- * because secrets are often mounted as symbolic links that are switched to a new target.
+ * Checks every second whether a node's key file has changed, and switches the node to the new keys. If the file is
+ * unreadable or malformed, the node keeps its current keys. The check compares the file's contents and not its
+ * modification time, because secrets are often mounted as symbolic links that are switched to a new target.
  */
 public final class KeyFollower implements AutoCloseable {
 
@@ -35,7 +35,7 @@ public final class KeyFollower implements AutoCloseable {
     private volatile @Nullable String problem;
 
     /**
-     * Creates a follower that is not started.
+     * Creates the object, which does not check the key file until {@link #start} is called.
      *
      * @param source where the keys come from; null for a node without keys
      */

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Splits a stream into lines, and returns them in batches. A batch has the lines that are already available, so the
- * reader waits only for the first line. In text mode, the input has an encoding that {@link TextFile} accepts, and
- * lines are returned in UTF-8 without their line ends. In raw mode, the bytes between line feeds are returned
+ * reader waits only for the first line. In text mode, the input may be in any encoding that {@link TextFile} accepts,
+ * and lines are returned in UTF-8 without their line ends. In raw mode, the bytes between line feeds are returned
  * unchanged.
  */
 public final class LineReader {
@@ -119,8 +119,9 @@ public final class LineReader {
     }
 
     /**
-     * Looks for a byte-order mark. If the first byte could begin a mark, waits for enough bytes to tell. This never
-     * holds up valid text: even if the byte does not begin a mark, it begins a character of the same length.
+     * Looks for a byte-order mark. If the first byte could begin a mark, the method waits until it has as many bytes as
+     * that mark has. This does not delay valid text that has no mark. In such text, the same first byte begins a
+     * character with just as many bytes.
      */
     private void skipMark() throws IOException {
         int first = limit == 0 ? 0 : buffer[0] & 0xFF;

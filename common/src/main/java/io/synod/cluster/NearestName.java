@@ -3,7 +3,7 @@ package io.synod.cluster;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the name that a user probably meant when they mistyped it. */
+/** Given a mistyped name, finds the name that the user probably meant. */
 public final class NearestName {
 
     private static final int CHANGES_MAX = 2;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the simple subset of YAML that configuration files use: nested maps and lists, scalars, quotes and comments.
- * Anything else is refused with its line number. The resulting names and values are the same as those that Spring reads
- * from the text.
+ * Anything else is refused with its line number. The result has the same property names and values that Spring would
+ * read from the text.
  */
 final class PlainYaml {
 

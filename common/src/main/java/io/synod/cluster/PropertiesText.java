@@ -17,8 +17,8 @@ public final class PropertiesText {
     private static final Pattern BLANKS_AT_END = Pattern.compile("(?<!\\\\)[ \\t\\f]+$", Pattern.MULTILINE);
 
     /**
-     * Matches {@code paxos:} or {@code synod:} without a value. Such a line identifies YAML, because it would be
-     * meaningless in a properties file.
+     * Matches {@code paxos:} or {@code synod:} without a value. Such a line shows that the file is YAML, because the
+     * line would be meaningless in a properties file.
      */
     private static final Pattern YAML_START = Pattern.compile("^(paxos|synod):[ \\t]*(#.*)?$", Pattern.MULTILINE);
 

@@ -50,8 +50,8 @@ public final class PropertyNames {
     }
 
     /**
-     * Returns the property names, each keyed by its letters and digits alone, because environment variables do not
-     * distinguish dots from dashes.
+     * Returns the property names, each keyed by its letters and digits alone. The keys have no punctuation, because the
+     * name of an environment variable does not distinguish dots from dashes.
      */
     private static Map<String, String> byLetters() {
         Map<String, String> names = new TreeMap<>();
@@ -60,8 +60,8 @@ public final class PropertyNames {
     }
 
     /**
-     * Returns the form that all spellings of a name share. That form keeps only the letters (in lower case), the
-     * digits, the dots and the list indexes.
+     * Normalizes a property name, so that all its spellings give the same result. The result keeps only the letters (in
+     * lower case), the digits, the dots and the list indexes.
      */
     static String uniform(String name) {
         return keep(name, ".[]");

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The properties that a user has set, under any spelling of their names. A value is parsed and checked only when it is
- * asked for. So a command can read a file with placeholders that only services fill in, as long as the command does not
- * need those values. Immutable.
+ * asked for. A file may therefore contain placeholders that only services can fill in. A command can still use that
+ * file, as long as it does not ask for a value with a placeholder. Immutable.
  */
 public final class PropertyValues {
 
@@ -33,7 +33,7 @@ public final class PropertyValues {
      * Creates the values from a map of property names to texts. An element of a list has an index, as in
      * {@code paxos.cluster.replicas[0]}.
      *
-     * @throws ConfigurationException if a name is not that of a known property
+     * @throws ConfigurationException if a property name is unknown
      */
     public static PropertyValues of(Map<String, String> properties) {
         List<Setting> settings = new ArrayList<>();
@@ -59,7 +59,7 @@ public final class PropertyValues {
     /**
      * Returns the value of a property that has a default.
      *
-     * @throws ConfigurationException if the value that is set is wrong
+     * @throws ConfigurationException if the user has set an invalid value
      */
     public <T> T get(Property<T> property) {
         T set = find(property);

@@ -25,7 +25,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the HTTP calls by which services, commands and applications reach a service. A call uses TLS if trusted
+ * Makes HTTP calls to a service on behalf of a command, an application or another service. A call uses TLS if trusted
  * certificates are configured. The call's token comes from a file. That file is read again for each call, so the token
  * may change. Thread-safe.
  */
@@ -52,7 +52,7 @@ public final class ServiceCalls {
     private final @Nullable SSLContext tls;
     /**
      * The socket factory for all TLS calls. The JDK reuses a connection only for a call with the same factory object.
-     * An {@code SSLContext} returns a new factory each time, so the factory is stored here.
+     * An {@code SSLContext} creates a new factory each time it is asked, so one factory is stored here and shared.
      */
     private final @Nullable SSLSocketFactory sockets;
     private @Nullable HttpClient client;

@@ -9,7 +9,7 @@ package io.synod.cluster;
  */
 record Setting(String name, String value, int line) {
 
-    /** Returns whether the value has a placeholder, which only a service can fill in. */
+    /** Returns whether the value has a <code>${...}</code> placeholder, which only a service can fill in. */
     boolean hasPlaceholder() {
         return value.contains("${");
     }

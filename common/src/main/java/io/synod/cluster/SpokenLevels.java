@@ -8,8 +8,8 @@ public final class SpokenLevels {
     private SpokenLevels() {}
 
     /**
-     * Returns the levels of this build. Tests override them by system properties, to mix nodes of different levels in
-     * one cluster.
+     * Returns the protocol levels (versions) that this build speaks. Tests override them with system properties, to mix
+     * nodes of different levels in one cluster.
      */
     public static Levels ofThisProcess() {
         return new Levels(Integer.getInteger("synod.level-lowest", Levels.OWN.lowest()),

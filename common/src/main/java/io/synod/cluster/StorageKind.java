@@ -9,6 +9,9 @@ public enum StorageKind {
      */
     DURABLE,
 
-    /** In memory. After a restart, an acceptor no longer votes in its log, and a learner fetches the log again. */
+    /**
+     * In memory. After a restart, an acceptor must rejoin before it can vote again, and a learner fetches the log
+     * again.
+     */
     MEMORY
 }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads text files in the encodings that editors commonly write: UTF-8 with or without a byte-order mark, and UTF-16
- * with a mark. Any kind of line end is accepted. Text in another encoding is tolerated inside a comment. Anywhere else
- * it could be misread, so it causes an error that gives the line number.
+ * with a mark. Any kind of line end is accepted. Text in another encoding is tolerated inside a comment. Outside a
+ * comment, such text could be misread, so the file is refused with an error that gives the line number.
  */
 public final class TextFile {
 
@@ -44,8 +44,8 @@ public final class TextFile {
      * Reads a file.
      *
      * @param bytesMax the size limit; a longer file is refused
-     * @return the file's text without a byte-order mark, with line feeds as line ends, and with ordinary spaces around
-     *     values
+     * @return the file's text. The byte-order mark is removed, all line ends become line feeds, and non-breaking or
+     *     zero-width spaces around values become ordinary spaces
      * @throws IOException if it cannot be read, or is in another encoding
      */
     public static String read(Path file, int bytesMax, Remarks remarks) throws IOException {

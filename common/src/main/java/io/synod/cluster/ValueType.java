@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A kind of property value, together with the bounds of such values. Each kind accepts the same spellings of a value as
+ * The type of a property's value, together with its allowed range. Each type accepts the same spellings of a value as
  * Spring Boot does.
  *
  * @param <T> the Java type of the values
@@ -23,7 +23,7 @@ public sealed interface ValueType<T> {
      * Reads a value.
      *
      * @param name the property's name, for the exception
-     * @throws ConfigurationException if the text is of another kind, or the value is out of bounds
+     * @throws ConfigurationException if the text is not a value of this type, or the value is out of bounds
      */
     T parse(String name, String text);
 
@@ -97,7 +97,8 @@ public sealed interface ValueType<T> {
     }
 
     /**
-     * A number of bytes from {@code min} to {@code max}. A kilobyte has 1,024 bytes, and a bare number counts bytes.
+     * A number of bytes from {@code min} to {@code max}. A kilobyte has 1,024 bytes, and a number without a unit means
+     * bytes.
      */
     record Size(long min, long max) implements ValueType<Long> {
 
@@ -122,7 +123,9 @@ public sealed interface ValueType<T> {
         }
     }
 
-    /** A duration above 0. If {@code zeroAllowed} is set, 0 is accepted too. A bare number counts milliseconds. */
+    /**
+     * A duration above 0. If {@code zeroAllowed} is set, 0 is accepted too. A number without a unit means milliseconds.
+     */
     record Time(boolean zeroAllowed) implements ValueType<Duration> {
 
         private static final Pattern TEXT = Pattern.compile("([+-]?\\d+)(ns|us|ms|s|m|h|d|)");
@@ -150,8 +153,8 @@ public sealed interface ValueType<T> {
     }
 
     /**
-     * A limit that can be switched off with the word "unlimited". That word is parsed as the value {@code unlimited},
-     * which is too large ever to be reached. Any other text is parsed by {@code limited}.
+     * A limit that can be switched off with the word "unlimited". Parsing that word gives the component
+     * {@code unlimited}, a value too large ever to be reached. Any other text is parsed by {@code limited}.
      */
     record Limit<T>(ValueType<T> limited, T unlimited) implements ValueType<T> {
         @Override
@@ -168,7 +171,8 @@ public sealed interface ValueType<T> {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException notPlain) {
-            // Only other spellings need patterns and BigDecimal, which would take 5% of an embedded node's start.
+            // Plain digits are tried first, because the other spellings need regular expressions and BigDecimal. Using
+            // those for every number would take 5% of an embedded node's startup time.
             return wholeInOtherSpelling(name, text);
         }
     }

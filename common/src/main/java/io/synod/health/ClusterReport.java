@@ -69,8 +69,8 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
      */
     public boolean isQuorumLost() {
         long intact = with(RoleType.ACCEPTOR).stream().filter(acceptor -> !acceptor.hasLostData()).count();
-        // An elected leader already has the promises of the present members. So while there is a leader, a phase-2
-        // quorum is enough to replace an acceptor.
+        // An elected leader has already completed phase 1 with the present members. So while there is a leader,
+        // replacing an acceptor needs only a phase-2 quorum.
         return intact < (leader() == null ? neededToGoOn() : quorums.phase2());
     }
 
@@ -83,8 +83,8 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
     }
 
     /**
-     * Returns by how many instances a service's learner lags behind the highest instance that any service knows to be
-     * decided. Returns -1 if the service has no learner that follows the log.
+     * Returns how many instances a service's learner is behind. The lag is measured from the highest decided instance
+     * that any service reports. Returns -1 if the service has no learner that follows the log.
      */
     public long lag(ServiceReport service) {
         long decided = services.stream().mapToLong(ServiceReport::highestDecided).max().orElse(0);

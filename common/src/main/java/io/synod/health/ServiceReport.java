@@ -26,9 +26,9 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
 
     /** Whether a service's process runs, as far as the program that collects the reports can see. */
     public enum Presence {
-        /** The command line manages the process, and the process runs. */
+        /** The process is managed by the {@code synod} command and is running. */
         RUNNING,
-        /** The command line manages the process, but the process does not run. */
+        /** The process is managed by the {@code synod} command but is not running. */
         DOWN,
         /** The process cannot be seen, because the service can be reached only over HTTP. */
         UNSEEN
@@ -95,8 +95,8 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
     }
 
     /**
-     * Returns whether the views of the roles are up to date. A service whose event loop has stopped or failed keeps
-     * showing its last views.
+     * Returns whether the service's answer shows the current state of its roles. After its event loop has stopped or
+     * failed, a service keeps reporting the last known state.
      */
     private boolean hasPresentViews() {
         return !isHalted() && loopFailure().isEmpty();
@@ -132,8 +132,8 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
     }
 
     /**
-     * Returns whether this leader knows the acceptor to be full, because the acceptor refused an accept for lack of
-     * room.
+     * Returns whether this leader considers an acceptor full. The leader finds that out when the acceptor refuses an
+     * {@code Accept} message for lack of room.
      */
     boolean knowsAsFull(int acceptorId) {
         for (int i = 0; !view.text(PROPOSER + "acceptors/" + i + "/id").isEmpty(); i++) {
@@ -173,7 +173,10 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return inWords(status()) + ": " + view.text(ACCEPTOR + "reason");
     }
 
-    /** Returns whether the acceptor is still forming the log, and so waits until all acceptors know each other. */
+    /**
+     * Returns whether the acceptor is still forming (creating) the log. In that state it waits until all acceptors know
+     * each other.
+     */
     public boolean isForming() {
         return status().equals("FORMING");
     }
@@ -192,8 +195,8 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
     }
 
     /**
-     * Returns whether the acceptor is OUT, and either reports a remedy for an operator to apply or is at the given
-     * stage of a rejoin.
+     * Returns whether the acceptor has the status OUT and is at the given stage of a rejoin. If the acceptor reports
+     * that an operator must apply a remedy, the status OUT alone is enough.
      */
     private boolean isOutAt(String stage) {
         return status().equals("OUT") && (!view.text(ACCEPTOR + "rejoin/remedy").equals("NONE")
@@ -223,8 +226,8 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
     }
 
     /**
-     * Returns why the learner takes no instances from the acceptors; empty if the learner does take instances, or if
-     * the service reports no learner state.
+     * Returns why the learner has stopped taking instances from the acceptors. The result is empty if the learner still
+     * takes instances, or if the service reports no learner state.
      */
     String whyStopped() {
         String state = view.text(learner("state"));
@@ -264,8 +267,8 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
     }
 
     /**
-     * Describes the first late consumer. A consumer is late if it is far behind. It is also late if this learner's
-     * retention has dropped the values at the consumer's position, or will drop them soon. The result is a sentence
+     * Describes the first late consumer. A consumer is late if it is far behind. It is also late if this learner has
+     * dropped the consumer's next values because of a retention limit, or will drop them soon. The result is a sentence
      * without its full stop; empty if no consumer is late.
      */
     String lateConsumer() {
@@ -274,7 +277,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
             String called = quoted(view.text(at + "name"));
             long behind = view.number(at + "valuesBehind", -1);
             long percent = percent(at + "retentionUsed");
-            // A missing field must not be read as false.
+            // Compare the text, because flag() would also return false for a missing field.
             if (view.text(at + "retained").equals("false")) {
                 return "The retention of " + name + " has passed " + called;
             }

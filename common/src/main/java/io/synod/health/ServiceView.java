@@ -2,7 +2,7 @@ package io.synod.health;
 
 /**
  * A service's answer to {@code GET /actuator/paxos}. The caller supplies the JSON parser, because this module has none.
- * A service of an earlier build lacks some fields, so a missing field is not an error.
+ * A service that runs an earlier build omits some fields, so a missing field is not an error.
  */
 @FunctionalInterface
 public interface ServiceView {

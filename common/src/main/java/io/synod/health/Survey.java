@@ -61,13 +61,13 @@ public final class Survey<V> {
     /**
      * Creates a survey.
      *
-     * @param tokenSetting the name of the setting for the token file; the answer names this setting if the file cannot
-     *     be read
+     * @param tokenSetting the name of the setting that specifies the token file. It appears in {@link Answer#problem}
+     *     if that file cannot be read
      * @param wait how long a service may be silent; the whole survey takes at most three times as long
      * @param bytesMax the size limit of an answer, in bytes
      * @param parser parses JSON, and throws an unchecked exception for any other input
      * @param threadFactory makes a thread for each service that is asked. A long-running process should supply virtual
-     *     threads. A cancelled HTTP call ends at once on a virtual thread, but keeps a platform thread blocked
+     *     threads, because a cancelled HTTP call ends at once on a virtual thread, but keeps a platform thread blocked
      */
     public Survey(ServiceCalls calls, String tokenSetting, Duration wait, int bytesMax, Function<byte[], V> parser,
             ThreadFactory threadFactory) {
@@ -92,7 +92,8 @@ public final class Survey<V> {
             return threads.invokeAll(questions, 3 * wait.toNanos(), TimeUnit.NANOSECONDS).stream().map(this::read)
                     .toList();
         } finally {
-            // close() would wait for a thread that is resolving a host name, and such a thread cannot be interrupted.
+            // Do not call close(), which waits for all threads. A thread that is resolving a host name cannot be
+            // interrupted.
             threads.shutdownNow();
         }
     }

@@ -134,7 +134,10 @@ public record Verdict(Level level, String title, String text) {
                 : absence(learner) + ": bring it back, or trim without it") + "." + advice(now);
     }
 
-    /** Describes how a leader is overloaded although its acceptors have room; null if it is not overloaded. */
+    /**
+     * Describes the overload of a leader that refuses submissions or has a long queue; null if it does neither. The
+     * caller handles the case in which the acceptors are full.
+     */
     private static @Nullable String overload(ServiceReport leader, @Nullable ClusterReport before) {
         ServiceReport earlier = before == null ? null : before.leader();
         long rejected = earlier != null && earlier.name().equals(leader.name())

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Ballot(long round, int proposerId, long incarnation) implements Comparable<Ballot> {
 
-    /** The placeholder for no ballot. It is below every ballot that a proposer can choose. */
+    /** The placeholder for no ballot. It is lower than any ballot that a proposer can choose. */
     public static final Ballot NONE = new Ballot(0, 0, 0);
 
     @Override
@@ -44,7 +44,10 @@ public record Ballot(long round, int proposerId, long incarnation) implements Co
         return this.equals(NONE) ? "none" : round + "." + proposerId + "." + Long.toHexString(incarnation);
     }
 
-    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    /**
+     * Compares all fields. A record's generated {@code equals} and {@code hashCode} are linked on first use, which
+     * slows a node's startup, so both are written explicitly.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Ballot that && round == that.round && proposerId == that.proposerId

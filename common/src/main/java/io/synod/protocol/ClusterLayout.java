@@ -119,7 +119,10 @@ public record ClusterLayout(Ids acceptorIds, Ids proposerIds, Ids learnerIds, bo
         };
     }
 
-    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    /**
+     * Compares all fields. A record's generated {@code equals} and {@code hashCode} are linked on first use, which
+     * slows a node's startup, so both are written explicitly.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof ClusterLayout that && acceptorIds.equals(that.acceptorIds)

@@ -59,7 +59,10 @@ public record Ids(long low, long high) {
         return high == 0 ? Long.SIZE - Long.numberOfLeadingZeros(low) : 2 * Long.SIZE - Long.numberOfLeadingZeros(high);
     }
 
-    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    /**
+     * Compares all fields. A record's generated {@code equals} and {@code hashCode} are linked on first use, which
+     * slows a node's startup, so both are written explicitly.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Ids that && low == that.low && high == that.high;

@@ -15,8 +15,9 @@ public record Levels(int lowest, int highest) {
     public static final int OLDEST = 2;
 
     /**
-     * The first level that has links, which retransmit the lost fragments of a message. From this level on, clients can
-     * also ask for envelopes, which are batches without the bytes of their values.
+     * The first protocol level that has links. A link connects two nodes and retransmits the lost fragments of
+     * messages. From this level on, clients can also ask for envelopes, which are batches without the bytes of their
+     * values.
      */
     public static final int LINKS = 3;
 

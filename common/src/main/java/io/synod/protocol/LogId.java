@@ -4,7 +4,7 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies a log for as long as the log exists. The id is a hash of the membership that the log was formed with.
+ * Identifies a log for as long as the log exists. The id is a hash of the log's first membership.
  *
  * @param value the hash; 0 only in {@link #UNKNOWN}
  */
@@ -34,7 +34,10 @@ public record LogId(long value) {
         return isKnown() ? HexFormat.of().toHexDigits(value) : UNKNOWN_TEXT;
     }
 
-    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    /**
+     * Compares all fields. A record's generated {@code equals} and {@code hashCode} are linked on first use, which
+     * slows a node's startup, so both are written explicitly.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof LogId that && value == that.value;

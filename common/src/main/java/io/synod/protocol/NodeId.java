@@ -24,7 +24,7 @@ public record NodeId(NodeType type, int id, long incarnation) {
         }
     }
 
-    /** Names a configured node. */
+    /** Returns the id of a configured node, which is any node other than a client. */
     public static NodeId of(NodeType type, int id) {
         return new NodeId(type, id, 0);
     }
@@ -46,7 +46,7 @@ public record NodeId(NodeType type, int id, long incarnation) {
         throw new IllegalArgumentException("'" + text + "' is no node; must be a role and an id, such as acceptor-3");
     }
 
-    /** Names the client that has the given incarnation. */
+    /** Returns the id of the client that has the given incarnation. */
     public static NodeId client(long incarnation) {
         return new NodeId(NodeType.CLIENT, 0, incarnation);
     }
@@ -58,7 +58,10 @@ public record NodeId(NodeType type, int id, long incarnation) {
                 : type.label() + "-" + id;
     }
 
-    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    /**
+     * Compares all fields. A record's generated {@code equals} and {@code hashCode} are linked on first use, which
+     * slows a node's startup, so both are written explicitly.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof NodeId that && type == that.type && id == that.id && incarnation == that.incarnation;

@@ -28,15 +28,15 @@ public final class ProtocolLimits {
     public static final int MESSAGE_BYTES_MAX = VALUE_BYTES_MAX + 4_096;
 
     /**
-     * The maximum number of bytes of entries that a submit or a batch may hold. Nodes pass the entries on in other
-     * messages: Forward, Accept, Accepted and PromisePage. The limit leaves room for the other fields of those
+     * The maximum total size of the entries in a Submit message or a batch, in bytes. Nodes pass the entries on in
+     * other messages: Forward, Accept, Accepted and PromisePage. The limit leaves room for the other fields of those
      * messages, so that none of them exceeds {@link #MESSAGE_BYTES_MAX}.
      */
     public static final int BATCH_BYTES_MAX = MESSAGE_BYTES_MAX - 2_048;
 
     /**
-     * How many entries one instance may hold. This bounds the ordinal in a {@link SessionId}, which is the index of the
-     * entry that opened the session.
+     * How many entries one instance may hold. The limit also applies to the ordinal in a {@link SessionId}, because
+     * that ordinal is the index of the entry that opened the session.
      */
     public static final int ENTRIES_MAX = 65_536;
 
@@ -52,10 +52,13 @@ public final class ProtocolLimits {
     /** The maximum number of rolling hashes that one report of a learner may carry. */
     public static final int HASHES_MAX = 64;
 
-    /** The highest instance that a decoder accepts, so that adding a window size to an instance cannot overflow. */
+    /**
+     * The highest instance that a decoder accepts. The limit ensures that adding a window size to an instance cannot
+     * overflow.
+     */
     public static final long INSTANCE_MAX = Long.MAX_VALUE >> 1;
 
-    /** The highest ballot round that a decoder accepts, so that choosing the next round cannot overflow. */
+    /** The highest ballot round that a decoder accepts. The limit ensures that the next round cannot overflow. */
     public static final long ROUND_MAX = Long.MAX_VALUE >> 1;
 
     private ProtocolLimits() {}

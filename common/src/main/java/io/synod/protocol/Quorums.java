@@ -4,18 +4,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sizes of the quorums over {@code acceptors} acceptors. Every phase-1 quorum intersects every phase-2 quorum,
- * which is all that safety requires (Howard, Malkhi, Spiegelman: Flexible Paxos, 2016).
+ * The quorum sizes for a given number of acceptors. Every phase-1 quorum intersects every phase-2 quorum, which is all
+ * that safety requires (Howard, Malkhi, Spiegelman: Flexible Paxos, 2016).
  *
  * @param acceptors how many acceptors the cluster has, 1 to {@link #ACCEPTORS_MAX}
  * @param phase1 how many promises make a phase-1 quorum
- * @param phase2 how many accepts of one ballot decide an instance
+ * @param phase2 how many acceptors must accept at the same ballot to decide an instance
  */
 public record Quorums(int acceptors, int phase1, int phase2) {
 
     /**
-     * The maximum number of acceptors that a cluster may have, because sets of acceptors are kept as the bits of an
-     * {@code int}.
+     * The maximum number of acceptors that a cluster may have. The limit exists because sets of acceptors are kept as
+     * the bits of an {@code int}.
      */
     public static final int ACCEPTORS_MAX = 31;
 
@@ -45,7 +45,10 @@ public record Quorums(int acceptors, int phase1, int phase2) {
         return new Quorums(acceptors, majority, majority);
     }
 
-    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    /**
+     * Compares all fields. A record's generated {@code equals} and {@code hashCode} are linked on first use, which
+     * slows a node's startup, so both are written explicitly.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Quorums that && acceptors == that.acceptors && phase1 == that.phase1

@@ -3,7 +3,7 @@ package io.synod.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names a client's session by the place in the log where it was opened.
+ * Identifies a client's session by the position of the log entry that opened the session.
  *
  * @param instance the instance that holds the opening entry
  * @param ordinal the position of the opening entry among the entries of that instance, from 0
@@ -26,7 +26,10 @@ public record SessionId(long instance, int ordinal) implements Comparable<Sessio
         return instance + "/" + ordinal;
     }
 
-    /** This method is written out, because linking a generated one slows a node's start. */
+    /**
+     * Compares all fields. A record's generated {@code equals} is linked on first use, which slows a node's startup, so
+     * this method is written explicitly.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof SessionId that && instance == that.instance && ordinal == that.ordinal;

@@ -33,18 +33,18 @@ public record SessionLimits(int sessionsMax, int windowMax, long expiryInstances
     public static final SessionLimits FLOOR = new SessionLimits(SESSIONS_FLOOR, 16_384, 100_000, KEYS_FLOOR);
 
     /**
-     * The maximum number of bytes of one session's values that a learner buffers while it waits for the session's
-     * earlier values to be decided. The size of a value includes its length field. The limit is part of the log's
-     * format, because every learner must drop the same values when the buffer is full. A client never has this many
-     * bytes in flight.
+     * How many bytes of out-of-order values a learner may buffer for one session. A value stays in the buffer until the
+     * session's earlier values are decided. The size of a value includes its length field. The limit is part of the
+     * log's format, because every learner must drop the same values when the buffer is full. A client never has this
+     * many bytes in flight.
      */
     public static final int BUFFERED_BYTES_MAX = 32 << 20;
 
     /**
-     * The maximum number of bytes of out-of-order values that a learner buffers for all sessions together, including
+     * How many bytes of out-of-order values a learner may buffer for all sessions together, including
      * {@link #BUFFERED_OVERHEAD_BYTES}. Above this limit, the learner ends the session that has waited longest for a
-     * missing value. A lost message should not cause that, so the limit has room for everything that clients submit
-     * until the message is retransmitted.
+     * missing value. A lost message should not end a session. The limit is therefore large enough for everything that
+     * clients submit between the loss of a message and its retransmission.
      */
     public static final int BUFFERED_TOTAL_BYTES_MAX = 64 << 20;
 

@@ -3,9 +3,9 @@ package io.synod.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the store of an acceptor or a learner. The id is drawn when the store is created, and is valid until the
- * store loses its contents. An in-memory store is created anew each time its process starts. A store that has lost its
- * contents gets another id, and that is how other nodes notice the loss (rule S10).
+ * Identifies the store of an acceptor or a learner. The id is chosen at random when the store is created, and is valid
+ * until the store loses its contents. An in-memory store is created anew each time its process starts. A store that has
+ * lost its contents gets another id, and that is how other nodes notice the loss (rule S10).
  *
  * @param generation 1 for a new store; 0 only in {@link #UNKNOWN}. The generation exceeds 1 in two cases. First, a
  *     running learner raises the generation when it finds that its store has lost part of the log. Second, earlier
@@ -26,7 +26,10 @@ public record StorageId(long generation, long random) {
         return isKnown() ? generation + ":" + Long.toHexString(random) : "unknown";
     }
 
-    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    /**
+     * Compares all fields. A record's generated {@code equals} and {@code hashCode} are linked on first use, which
+     * slows a node's startup, so both are written explicitly.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof StorageId that && generation == that.generation && random == that.random;

@@ -3,7 +3,8 @@ package io.synod.protocol.codec;
 import java.util.BitSet;
 
 /**
- * Tells the sending side of a link which fragments have arrived, so that the sender repeats the missing ones.
+ * Tells the sending side of a {@linkplain LinkFrames link} which fragments have arrived, so that the sender repeats the
+ * missing ones.
  *
  * @param next the lowest fragment number that is missing
  * @param later one bit for each fragment number from {@code next} on, set if that fragment has arrived; must not be

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 final class Codes {
 
     /**
-     * The value of the contents flag that stands for envelopes (batches without the bytes of their values). The
-     * contents flag is the byte that says what a message carries or asks for. Its other values are 0 for votes only and
-     * 1 for whole batches.
+     * The code for envelopes, which are batches without the bytes of their values. The code goes into the contents
+     * flag, the byte that says what a message carries or asks for. The flag's other codes are 0 for votes only and 1
+     * for whole batches.
      */
     static final byte ENVELOPES = 2;
 

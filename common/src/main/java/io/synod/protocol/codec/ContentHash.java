@@ -5,7 +5,10 @@ import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** Names a large message by its contents: the first 64 bits of the SHA-256 of its encoding. Not thread-safe. */
+/**
+ * Computes the hash that identifies a large message: the first 64 bits of the SHA-256 of the encoded message. Not
+ * thread-safe.
+ */
 final class ContentHash {
 
     private final MessageDigest digest;

@@ -33,15 +33,15 @@ final class DatagramLayout {
     static final int HEADER_BYTES = 40;
 
     /**
-     * The size of the CRC-32C that ends a plain-text datagram and covers all bytes before it. A sealed datagram has its
-     * authentication tag in this place instead.
+     * The size of the CRC-32C at the end of a plain-text datagram. The CRC covers all bytes before it. A sealed
+     * datagram has its authentication tag in this place instead.
      */
     static final int CHECK_BYTES = 4;
 
     /**
-     * The room that is reserved at the end of a datagram for the CRC or the authentication tag. Even a plain-text
-     * datagram reserves room for the tag, which is the longer of the two, so that sealing does not change a datagram's
-     * capacity.
+     * The room that is reserved at the end of a datagram for the CRC or the authentication tag. The tag is the longer
+     * of the two. Even a plain-text datagram reserves room for a tag, so that plain-text and encrypted datagrams have
+     * the same capacity.
      */
     static final int CHECK_BYTES_MAX = DatagramCipher.TAG_BYTES;
 

@@ -59,7 +59,7 @@ public final class DatagramReader {
      * Makes a reader.
      *
      * @param clusterId the cluster whose datagrams are accepted
-     * @param layout bounds the ids that messages may name
+     * @param layout determines the highest node ids that may appear in messages
      * @param levels the protocol levels that this node speaks
      */
     public DatagramReader(long clusterId, ClusterLayout layout, Levels levels) {
@@ -69,8 +69,8 @@ public final class DatagramReader {
     }
 
     /**
-     * Sets whether the reader accepts only sealed datagrams or only plain-text datagrams. A new reader accepts only
-     * plain text.
+     * Sets whether the reader accepts only sealed (encrypted and authenticated) datagrams or only plain-text datagrams.
+     * A new reader accepts only plain text.
      */
     public void expectSealed(boolean expected) {
         sealedExpected = expected;
@@ -82,8 +82,8 @@ public final class DatagramReader {
 
     /**
      * Validates the header of a datagram, and also the checksum if the datagram is in plain text. A sealed datagram
-     * must be {@link #open opened} (authenticated and decrypted) before anything but its header is read, and until then
-     * the header cannot be trusted.
+     * must be {@link #open opened} (authenticated and decrypted) before anything but its header is read. Until it is
+     * opened, even its header cannot be trusted.
      *
      * @param datagram the bytes from position to limit. These bytes must not change while the datagram is read.
      *     Position and limit are left as they are, and the byte order is set to big-endian
@@ -141,8 +141,8 @@ public final class DatagramReader {
     }
 
     /**
-     * Authenticates and decrypts a sealed datagram whose header was acceptable. If that succeeds, the header and the
-     * messages can be trusted to be as the sender wrote them.
+     * Authenticates and decrypts a sealed datagram after {@link #readHeader} has accepted it. Success proves that the
+     * header and the messages are exactly what the sender wrote.
      *
      * @param cipher the cipher of the sender that the header names
      * @param receiver this node, as encoded by {@link DatagramCipher#receiverBytes}
@@ -214,7 +214,7 @@ public final class DatagramReader {
     }
 
     /**
-     * Decodes all messages and fragments of a datagram whose header was acceptable.
+     * Decodes all messages and fragments of a datagram after {@link #readHeader} has accepted it.
      *
      * @return null if everything is acceptable, otherwise the reason for rejecting the whole datagram
      */
@@ -319,7 +319,8 @@ public final class DatagramReader {
     }
 
     /**
-     * Returns how many fragments of a {@link LargeMessage} the datagram holds. The fragments of a link are not counted.
+     * Returns how many fragments of a {@link LargeMessage} the datagram holds. The fragments in {@link #linkFrames} are
+     * not counted.
      */
     public int fragmentCount() {
         return fragmentCount;

@@ -77,8 +77,8 @@ public final class DatagramWriter {
     }
 
     /**
-     * Adds a fragment of a message that is sent over a link. Returns false if there is no room for it. An empty
-     * datagram always has room.
+     * Adds one fragment of a message that is sent over a {@linkplain LinkFrames link}. Returns false if there is no
+     * room for the fragment. An empty datagram always has room.
      */
     public boolean append(LinkFragment fragment, EncodedMessage message) {
         return LinkFrames.write(fragment, message, buffer);
@@ -142,8 +142,8 @@ public final class DatagramWriter {
     }
 
     /**
-     * Completes and seals the datagram. The returned buffer holds the datagram from position to limit, and is valid
-     * until {@link #begin} is called.
+     * Completes the datagram and seals (encrypts and authenticates) it. The returned buffer holds the datagram from
+     * position to limit, and is valid until {@link #begin} is called.
      *
      * @param receiver the destination, as encoded by {@link DatagramCipher#receiverBytes}
      */

@@ -11,8 +11,9 @@ import io.synod.protocol.message.Submit;
 import java.nio.ByteBuffer;
 
 /**
- * A message that is encoded for sending over a link, as its type byte followed by its body. The batch at the end of the
- * message is not copied, so that a message costs little memory while it is queued for several peers.
+ * A message in encoded form, ready to be sent over a {@linkplain LinkFrames link}. The encoding is the message's type
+ * byte followed by its body. The batch at the end of the message is not copied, so that a message costs little memory
+ * while it is queued for several peers.
  *
  * @param head the type byte and the fields before the batch
  * @param tail the batch; empty if the head holds the whole message

@@ -1,13 +1,14 @@
 package io.synod.protocol.codec;
 
 /**
- * The header of one transmission of a fragment over a link. A message is identified by its sender and the number of its
- * first fragment.
+ * The header that goes with a fragment each time the fragment is sent over a {@linkplain LinkFrames link}. A message is
+ * identified by its sender and the number of its first fragment.
  *
- * @param number counts the fragments of the link, from 1; a retransmitted fragment keeps its number
+ * @param number the fragment's sequence number on the link, from 1; a retransmitted fragment keeps its number
  * @param oldest the lowest fragment number that the sender still retransmits; {@code number - oldest} is less than
  *     {@link #SPAN_MAX}
- * @param sending counts the transmissions of the link, including retransmissions, and may wrap around
+ * @param sending the sequence number of this transmission. A retransmission gets a new number, and the numbers may wrap
+ *     around
  * @param urgent whether the receiver is to acknowledge the fragment at once
  * @param messageBytes the length of the message, including its type byte
  * @param chunkBytes the length of each fragment of the message except the last
@@ -22,7 +23,7 @@ public record LinkFragment(long number, long oldest, int sending, boolean urgent
      */
     public static final int SPAN_MAX = 3_584;
 
-    /** Returns how many fragments carry a message. */
+    /** Returns how many fragments are needed to carry a message. */
     public static int count(int messageBytes, int chunkBytes) {
         return DatagramLayout.chunkCount(messageBytes, chunkBytes);
     }

@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The link frames of a datagram: fragments, an acknowledgement, and timestamps. These frames belong to the link between
- * the datagram's sender and its receiver. A link paces messages and retransmits their lost fragments. An object of this
- * class holds the frames of one datagram until the next datagram is read. Not thread-safe.
+ * The link frames of a datagram: fragments, an acknowledgement, and timestamps. A link is the channel between the
+ * datagram's sender and its receiver. It controls the rate at which messages are sent, and retransmits their lost
+ * fragments. An object of this class holds the frames of one datagram until the next datagram is read. Not thread-safe.
  */
 public final class LinkFrames {
 
@@ -28,8 +28,8 @@ public final class LinkFrames {
     private static final int TIMES_FRAME_BYTES = DatagramLayout.FRAME_BYTES + TIMES_BYTES;
 
     /**
-     * The highest fragment number that is accepted, so that adding a message's length to a fragment number cannot
-     * overflow.
+     * The highest fragment number that is accepted. The limit ensures that adding a message's length to a fragment
+     * number cannot overflow.
      */
     private static final long NUMBER_MAX = Long.MAX_VALUE >> 1;
 
@@ -77,8 +77,8 @@ public final class LinkFrames {
     }
 
     /**
-     * A timestamp that this node sent and the peer now echoes, or {@link #NO_ECHO}. The peer has added its own delay in
-     * answering, so that this delay does not count towards the round-trip time.
+     * A timestamp that this node sent and the peer now echoes, or {@link #NO_ECHO}. The peer has advanced the timestamp
+     * by the time that it took to answer, so its delay does not count towards the round-trip time.
      */
     public int echoMicros() {
         return echoMicros;

@@ -206,7 +206,10 @@ final class MessageDecoder {
                         nearlyFull);
     }
 
-    /** Reads a resend request. Its range may be of any length, because the acceptor bounds its answer. */
+    /**
+     * Reads a resend request. The request may cover any number of instances, because the acceptor limits the size of
+     * its answer.
+     */
     private static ResendRequest repeat(int level, WireReader in) {
         long first = first(in);
         long last = in.getLong();
@@ -399,7 +402,7 @@ final class MessageDecoder {
         return client;
     }
 
-    /** Reads an instance, or 0 for none. */
+    /** Reads an instance number, which may be 0 for "no instance". */
     private static long instance(WireReader in) {
         long instance = in.getLong();
         in.require(instance >= 0 && instance <= ProtocolLimits.INSTANCE_MAX);

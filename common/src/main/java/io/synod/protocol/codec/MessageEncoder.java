@@ -53,7 +53,10 @@ final class MessageEncoder {
 
     private MessageEncoder() {}
 
-    /** Writes {@link MessageSize#of} bytes at the buffer's position; there must be room for them. */
+    /**
+     * Writes a message's body at the buffer's position. The buffer must have room for the size that
+     * {@link MessageSize#of} returns.
+     */
     static void encode(Message message, int level, ByteBuffer out) {
         switch (message) {
             case Prepare prepare -> {

@@ -104,7 +104,7 @@ public final class MessageSize {
         };
     }
 
-    /** Returns the size in bytes of a promise page that names the given number of acceptors and has no entries. */
+    /** Returns the size in bytes of a promise page without entries, given how many acceptors the page lists. */
     public static int ofEmptyPromise(int acceptors) {
         return PROMISE_FIXED + acceptors * STORAGE_ID;
     }

@@ -39,7 +39,10 @@ import io.synod.protocol.message.TrimState;
 import io.synod.protocol.message.Trimmed;
 import org.jspecify.annotations.Nullable;
 
-/** The byte that names a message on the wire. Within a protocol level, a code is never given to another message. */
+/**
+ * The types of message, each with its one-byte code on the wire. Within a protocol level, a code is never reused for
+ * another type.
+ */
 public enum MessageType {
     PREPARE(1, Prepare.class),
     PROMISE(2, PromisePage.class),
@@ -107,17 +110,18 @@ public enum MessageType {
         return messageClass;
     }
 
-    /** Returns the type of a code, or null if the code names none. */
+    /** Returns the message type with the given code, or null if there is none. */
     public static @Nullable MessageType ofCode(int code) {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
     }
 
     /**
-     * Returns whether a code is retired, which means that it belongs to a message that only earlier builds of protocol
-     * level 2 send. Receivers skip such a message and accept the rest of its datagram.
+     * Returns whether a message code is retired. Only earlier builds send messages with retired codes, at protocol
+     * level 2. Receivers skip such a message and accept the rest of its datagram.
      *
-     * <p>Level 3 reuses two retired codes, for {@link OwnSessions} and {@link ClockReading}. That way, older level-3
-     * builds, which do not know these two messages, skip them instead of rejecting the datagram.
+     * <p>Level 3 reuses two retired codes, for {@link OwnSessions} and {@link ClockReading}. Older level-3 builds do
+     * not know these two messages, but still treat their codes as retired. So those builds skip the messages instead of
+     * rejecting the datagram.
      */
     static boolean isRetired(int code, int level) {
         return code >= RETIRED_FIRST && code <= RETIRED_LAST && (level < Levels.LINKS || ofCode(code) == null);

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * could construct two different messages with the same 64-bit hash, so its fragments are never combined with another
  * sender's.
  *
- * <p>The room for incomplete messages is bounded, both in messages and in bytes. Each message is charged to the sender
- * of the first fragment to arrive. One client may use a quarter of the room, and all clients together half, so that
- * clients cannot crowd out the cluster's nodes.
+ * <p>The room for incomplete messages is bounded, both in messages and in bytes. A message counts against the share of
+ * the sender whose fragment arrived first. One client may use a quarter of the room, and all clients together half, so
+ * that clients cannot crowd out the cluster's nodes.
  *
  * <p>When a new message does not fit, the reassembler drops idle messages, which have received no fragment for a while.
- * It begins with those of the same sender, and never drops a cluster node's message for a client's. If that does not
- * make enough room, the new message is refused. Messages that are still arriving are kept, so even a sender that
- * exceeds its share completes some of them.
+ * It first drops idle messages from the new message's sender. It never drops a cluster node's message to make room for
+ * a client's message. If there is still too little room, the new message is refused. Messages that are still arriving
+ * are kept, so even a sender that exceeds its share gets some of its messages through.
  */
 public final class Reassembler {
 
@@ -70,8 +70,9 @@ public final class Reassembler {
     private static final long LIVE_NANOS = 1_000_000_000L;
 
     /**
-     * Replaces {@link #LIVE_NANOS} if the old and the new message have the same sender. The time is shorter because the
-     * sender may have abandoned the old message, and may be resending its contents in the new one.
+     * The idle time after which a message may be dropped to make room for a new message from the same sender. It is
+     * shorter than {@link #LIVE_NANOS} because the sender may have abandoned the old message, and may be resending its
+     * contents in the new one.
      */
     private static final long OWN_LIVE_NANOS = 50_000_000L;
 
@@ -222,7 +223,8 @@ public final class Reassembler {
     }
 
     /**
-     * Returns the key of the matching message that has gone longest without a fragment, or null if no message matches.
+     * Among the messages that match the predicate, finds the one that has been idle longest. Returns its key, or null
+     * if no message matches.
      */
     private @Nullable Key oldest(Predicate<Partial> amongThem) {
         for (Map.Entry<Key, Partial> entry : partials.entrySet()) {

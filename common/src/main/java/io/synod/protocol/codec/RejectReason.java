@@ -17,9 +17,9 @@ public enum RejectReason {
     VERSION,
     /** The header has a flag that this build does not know. */
     FLAGS,
-    /** The datagram is in plain text, but this node accepts only sealed datagrams. */
+    /** The datagram is in plain text, but this node accepts only sealed (encrypted) datagrams. */
     UNSEALED,
-    /** The datagram is sealed, but this node has no key. */
+    /** The datagram is sealed (encrypted), but this node has no key. */
     SEALED,
     /** The datagram belongs to another cluster. */
     CLUSTER,
@@ -45,7 +45,7 @@ public enum RejectReason {
      * with a different key that has the same id.
      */
     SEAL,
-    /** The sender's incarnation has been replaced by a newer one (rule S11). */
+    /** The datagram is from an earlier incarnation of the sender, which has since restarted (rule S11). */
     LEFT_INCARNATION,
     /** The sequence number was seen before, or is too old to be checked (rule S11). */
     REPLAYED,
@@ -55,7 +55,7 @@ public enum RejectReason {
     MESSAGE_LENGTH,
     /** A field of a message is outside its allowed range. */
     MESSAGE_FIELD,
-    /** The sender's incarnation has not yet answered a challenge from this node. */
+    /** The sender has not answered a challenge from this node since the sender's process started. */
     NOT_ADMITTED,
     /** The sender knows a newer membership than this node. This node asks the sender for that membership first. */
     OLD_MEMBERSHIP,
@@ -72,7 +72,7 @@ public enum RejectReason {
     NO_RECEIVER,
     /** A fragment's header is invalid, or its index or length does not fit the length of its message. */
     FRAGMENT,
-    /** There is no room to reassemble the fragment's message, because other incomplete messages fill the room. */
+    /** The fragment's message cannot be reassembled, because other incomplete messages take up too much room. */
     FRAGMENT_ROOM,
     /** A reassembled message does not have the hash that its fragments name. */
     FRAGMENT_HASH;

@@ -49,8 +49,9 @@ public final class BatchOutline {
     }
 
     /**
-     * Returns whether the batch concerns the client whose sessions are {@code own}. It does if it has values of those
-     * sessions. A batch that holds anything other than values and a timestamp concerns every client.
+     * Returns whether the batch concerns a client, given the client's sessions in {@code own}. A batch concerns the
+     * client if it holds values of those sessions. A batch that holds anything other than values and a timestamp
+     * concerns every client.
      */
     public boolean concerns(List<SessionId> own) {
         for (int i = 0; i < own.size(); i++) {
@@ -74,9 +75,9 @@ public final class BatchOutline {
      * of all other sessions, at the place of the first such block. The timestamp is left out.
      *
      * @param own the client's sessions
-     * @return null if the batch has no values of other sessions, or cannot be summarized. To be summarized, a batch
-     *     must be well-formed, name only possible session ids, and hold only values and a timestamp. Any other entry
-     *     must keep its place among the blocks, which a summary would not preserve
+     * @return null if the batch has no values of other sessions, or cannot be summarized. A batch can be summarized if
+     *     it is well-formed, all its session ids are in range, and it holds only values and a timestamp. Other kinds of
+     *     entry rule out a summary, because the summary would lose their order relative to the blocks
      */
     public @Nullable Bytes envelopesFor(List<SessionId> own) {
         if (!hasOnlyValues || own.containsAll(sessions)) {

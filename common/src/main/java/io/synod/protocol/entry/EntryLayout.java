@@ -14,24 +14,27 @@ final class EntryLayout {
     static final int KIND_KEYED_VALUE = 6;
 
     static final int KIND_MEMBERS = 7;
-    /** The kind of the entry that replaces the blocks of other clients in {@link Envelopes}. */
+    /**
+     * The code of a {@link LogEntry.OtherSessions} entry, which summarizes other clients' values in {@link Envelopes}.
+     */
     static final int KIND_OTHER_SESSIONS = 122;
 
     /**
-     * The kind of the timestamp entry that ends a batch, from protocol level {@link io.synod.protocol.Levels#LINKS} on.
+     * The code of a timestamp entry. From protocol level {@link io.synod.protocol.Levels#LINKS} on, a batch ends with
+     * this entry.
      */
     static final int KIND_TIMESTAMP = 123;
 
     /**
-     * The kind of the entry that replaces a block of values in {@link Envelopes}. Like {@link #KIND_KEYED_ENVELOPE}, it
-     * never appears in a batch.
+     * The code of an envelope, the entry that replaces a block of values in {@link Envelopes}. Like
+     * {@link #KIND_KEYED_ENVELOPE}, it never appears in a batch.
      */
     static final int KIND_ENVELOPE = 124;
 
     static final int KIND_KEYED_ENVELOPE = 125;
     /**
-     * The kind of the entry that marks a log as formed at protocol level {@link io.synod.protocol.Levels#LINKS}. Lower
-     * levels do not have this kind.
+     * The code of a {@link LogEntry.LevelMark} entry, which says that the log began at protocol level
+     * {@link io.synod.protocol.Levels#LINKS}. Lower levels do not have this kind.
      */
     static final int KIND_LEVEL_MARK = 126;
 

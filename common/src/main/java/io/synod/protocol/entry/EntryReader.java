@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the entries of a batch in order. It never throws. It stops at the first byte that does not fit the layout, and
- * reports the batch as malformed. That place depends only on the bytes, so every learner stops at the same place.
+ * reports the batch as malformed. Where the reader stops depends only on the bytes, so every learner stops at the same
+ * place.
  */
 public final class EntryReader {
 
@@ -22,8 +23,8 @@ public final class EntryReader {
     private int leftOutBytes;
 
     /**
-     * How many more bytes of values the envelopes may claim to have left out. Together they must not claim more than
-     * the largest batch can hold.
+     * The remaining allowance for omitted bytes. Each envelope states how many bytes of values it omits, and the sum
+     * over all envelopes must not exceed the size of the largest batch.
      */
     private int envelopedBytesLeft = ProtocolLimits.BATCH_BYTES_MAX;
 

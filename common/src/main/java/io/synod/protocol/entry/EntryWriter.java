@@ -50,13 +50,16 @@ public final class EntryWriter {
         return this;
     }
 
-    /** Adds the entry that marks a log as formed at protocol level 3. The mark follows the genesis entry. */
+    /**
+     * Adds a {@link LogEntry.LevelMark}, which says that the log began at protocol level 3. The mark follows the
+     * genesis entry.
+     */
     public EntryWriter levelMark() {
         header(EntryLayout.KIND_LEVEL_MARK, 0);
         return this;
     }
 
-    /** Adds the log's time, in milliseconds since 1970, as the last entry of a batch. */
+    /** Adds a {@link LogEntry.Timestamp}, in milliseconds since 1970, as the last entry of a batch. */
     public EntryWriter timestamp(long millis) {
         header(EntryLayout.KIND_TIMESTAMP, Long.BYTES);
         putLong(millis);

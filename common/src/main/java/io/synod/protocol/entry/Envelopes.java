@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the envelopes of a batch. The envelopes are a copy of the batch without the bytes of its values and keys. Each
- * block of values is replaced by an envelope that gives the session, the numbers of the values and their total length.
- * All other entries are unchanged. A client that appends but does not read the log needs only the envelopes to learn
- * the outcomes of its values.
+ * block of values is replaced by an envelope that gives the session, the values' sequence numbers and their total
+ * length. All other entries are unchanged. The envelopes are enough to tell a client the outcomes of its values, so a
+ * client that only appends does not need whole batches.
  */
 public final class Envelopes {
 
@@ -29,7 +29,7 @@ public final class Envelopes {
      * Returns the envelopes of a batch, for an {@link EntryReader}.
      *
      * @return null if the batch itself is to be sent. That is the case if the envelopes would save little. A malformed
-     *     batch is also sent whole, because every reader must stop at the same byte of it
+     *     batch is also sent whole, because every reader must stop at the same malformed byte
      */
     public static @Nullable Bytes of(Bytes batch) {
         if (batch.length() < BATCH_BYTES_MIN) {

@@ -49,11 +49,11 @@ public sealed interface LogEntry {
     }
 
     /**
-     * A new membership, which takes effect from a later instance on (rule M1). This entry is alone in its batch,
-     * because a build that does not know this kind of entry stops reading here, and would miss any values after it.
+     * A new membership, which takes effect from a later instance on (rule M1). This entry is alone in its batch. A
+     * build that does not know this kind of entry stops reading at it, and would miss any values that followed.
      *
      * @param distance how many instances after this entry the membership takes effect. It is {@link Memberships#ALPHA},
-     *     or less in tests, and must be at least the number of instances that a leader may have undecided at a time
+     *     or less in tests. It must be at least the leader's limit on undecided instances
      * @param next the new membership
      */
     record Members(int distance, Membership next) implements LogEntry {
@@ -103,8 +103,8 @@ public sealed interface LogEntry {
 
     /**
      * The time at which the batch was first proposed, read from the clock that the leader keeps for the log (rule C1).
-     * This entry is the last in its batch, because a build that does not know this kind of entry stops reading here,
-     * and would miss any values after it.
+     * This entry is the last in its batch. A build that does not know this kind of entry stops reading at it, and would
+     * miss any values that followed.
      *
      * @param millis milliseconds since 1970
      */
@@ -135,8 +135,8 @@ public sealed interface LogEntry {
     }
 
     /**
-     * One value of a session, with an idempotency key. If learners already remember the key, the value is not
-     * delivered.
+     * One value of a session, with an idempotency key. If learners remember the key from an earlier value, this value
+     * is not delivered.
      *
      * @param key the key, 1 to {@link io.synod.protocol.ProtocolLimits#KEY_BYTES_MAX} bytes
      * @param value a well-formed block that holds the one value

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The byte formats of the client library's replicated objects, as far as learners must know them. The formats say which
+ * The byte formats that learners need in order to handle the client library's replicated objects. The formats say which
  * values of the log belong to an object, and how an object's checkpoint is laid out. A checkpoint consists of a format
  * number (1 byte), the length of a snapshot (4 bytes) and the snapshot. Later values of the object may follow, each as
  * instance (8 bytes), index (4), time (8), length (4) and contents.
@@ -20,7 +20,10 @@ public final class ObjectLayout {
     /** The name prefix of the checkpoints that hold snapshots of objects. */
     public static final String SNAPSHOTS = "synod-object/";
 
-    /** The name prefix of the checkpoints that list skipped commands. An operator chooses which commands to skip. */
+    /**
+     * The name prefix of the checkpoints that list skipped commands. An operator chooses which of a replicated object's
+     * commands to skip.
+     */
     public static final String SKIPS = "synod-skips/";
 
     /** The longest name of an object or of a checkpoint, in bytes of UTF-8. */
@@ -37,8 +40,8 @@ public final class ObjectLayout {
             Bytes.wrap(new byte[] {(byte) 0xB3, 0x1E, (byte) 0x97, 0x5C, 0x08, (byte) 0xE4, 0x62, 1});
 
     /**
-     * The flag that makes a client library skip a value if the library predates versioned objects. It is set in the
-     * byte that holds the length of the object's name.
+     * The flag that tells old client libraries to skip a value. It is meant for libraries that predate versioned
+     * objects. The flag is set in the byte that holds the length of the object's name.
      */
     private static final int QUIET = 0x80;
 

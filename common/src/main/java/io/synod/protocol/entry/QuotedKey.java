@@ -3,8 +3,8 @@ package io.synod.protocol.entry;
 import io.synod.protocol.Bytes;
 
 /**
- * Marks idempotency keys that were submitted in quotes. {@code "k"} and {@code k} are the same key, so an entry stores
- * the key without its quotes, and puts the byte 0x01 in front to say that it had quotes.
+ * Marks idempotency keys that were submitted in quotes. {@code "k"} and {@code k} count as the same key, so a log entry
+ * stores the key without its quotes. The mark is the byte 0x01 in front of the key.
  *
  * <p>The mark is needed because a log may hold older values whose keys were stored with the quotes. It tells a learner
  * to look up the quoted form as well, so that duplicates of those values are still recognized.
@@ -16,7 +16,8 @@ public final class QuotedKey {
     private QuotedKey() {}
 
     /**
-     * Returns the form in which an entry stores a key that came in quotes. The argument is the key without its quotes.
+     * Prepends the byte that marks a key as submitted in quotes, as a log entry requires. The caller must have removed
+     * the quotes from {@code key}.
      */
     public static Bytes mark(Bytes key) {
         return join(new byte[] {MARK}, key, new byte[0]);

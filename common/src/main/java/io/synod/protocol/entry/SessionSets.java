@@ -22,7 +22,10 @@ final class SessionSets {
 
     private SessionSets() {}
 
-    /** Returns whether a session's id can be encoded. A client may submit any id, even one that no session can have. */
+    /**
+     * Returns whether a session's id can be encoded. The check is needed because a client can submit an id that is out
+     * of range.
+     */
     static boolean canHold(SessionId session) {
         return session.instance() >= 1 && session.instance() <= ProtocolLimits.INSTANCE_MAX && session.ordinal() >= 0;
     }

@@ -32,8 +32,9 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
     /**
      * Returns the continuation for a new log that takes over a cluster's present log up to {@code instance}.
      *
-     * @param log the id of the present log. Until that log has delivered something, the caller may know no id, or only
-     *     the id of a former log. The new log then skips the present log, and continues {@code own.log()} directly
+     * @param log the id of the present log. Until the present log has delivered something, the caller may not know this
+     *     id, and may pass the unknown id or a former log's id instead. In both cases the new log skips the present
+     *     log, and takes over directly from {@code own.log()}
      * @param own the part of a former log that the present log took over; null if there is none
      */
     public static Continuation of(LogId log, long instance, @Nullable Continuation own) {
@@ -58,8 +59,7 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
     }
 
     /**
-     * Returns whether the new log continues {@code former}, directly or through other logs. If so, {@code former} has
-     * ended.
+     * Returns whether {@code former} has ended because the new log took over from it, directly or through other logs.
      */
     public boolean ends(LogId former) {
         return lastOf(former) > 0;
@@ -85,8 +85,8 @@ public record Continuation(LogId log, long instance, @Nullable Continuation earl
     }
 
     /**
-     * Returns whether a reader's position in a former log is still valid in the new log. It is if everything before the
-     * position was taken over.
+     * Returns whether a reader's position in a former log is still valid in the new log. The position is valid if the
+     * new log took over everything before it.
      *
      * @param named the id of the former log, as text
      * @param next the first instance that begins at or after the position

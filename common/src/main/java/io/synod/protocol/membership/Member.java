@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * One acceptor, proposer or learner of a membership.
  *
  * @param id the member's id, 0 to {@link Membership#ID_MAX}
- * @param storageId for an acceptor, the store that votes under this id; {@link StorageId#UNKNOWN} for other roles, and
- *     before the log is formed
+ * @param storageId the id of the store that an acceptor must have in order to vote as this member. It is
+ *     {@link StorageId#UNKNOWN} for proposers and learners, and for acceptors until the log is formed
  * @param address the UDP address as {@code host:port}, not resolved; empty if each node takes the address from its own
  *     configuration
  * @param http a learner's HTTP address as {@code host:port}; empty for other roles, or if each node takes the address
@@ -26,7 +26,10 @@ public record Member(int id, StorageId storageId, String address, String http) {
         return new Member(id, newStorageId, address, http);
     }
 
-    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    /**
+     * Compares all fields. A record's generated {@code equals} and {@code hashCode} are linked on first use, which
+     * slows a node's startup, so both are written explicitly.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Member that && id == that.id && storageId.equals(that.storageId)

@@ -88,16 +88,20 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns whether this membership lets {@code store} vote as the given acceptor (rule M5). Normally the membership
-     * must list exactly that store. Membership 1 also admits a store of a later generation, because earlier builds let
-     * an acceptor rejoin with a new store without a change of members.
+     * Returns whether this membership lets an acceptor vote with the given store (rule M5). Normally the membership
+     * must list exactly that store. Membership 1 also accepts a store with a higher
+     * {@linkplain StorageId#generation generation}. The reason is that earlier builds let an acceptor rejoin with a new
+     * store, and did not record that store in a new membership.
      */
     public boolean names(int acceptor, StorageId store) {
         StorageId member = storageIdOf(acceptor);
         return store.equals(member) || number <= 1 && member.isKnown() && store.generation() > member.generation();
     }
 
-    /** Returns the storage ids, indexed by acceptor id. An id that no acceptor uses has the unknown storage id. */
+    /**
+     * Returns the storage ids, indexed by acceptor id. The list has {@link StorageId#UNKNOWN} for each unused acceptor
+     * id.
+     */
     public List<StorageId> storageIds() {
         List<StorageId> ids = new ArrayList<>();
         for (int id = 0; id < layout().acceptors(); id++) {
@@ -130,9 +134,10 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns a copy with the proposers and learners of a node's own configuration. Each node uses its own until
-     * members change for the first time, because forming a log fixes only the acceptors. This applies only to
-     * membership 1 of a cluster without replicas; any other membership is returned unchanged.
+     * Returns a copy with the proposers and learners of a node's own configuration. Forming a log fixes only the
+     * acceptors. So until the first change of members, each node uses the proposers and learners that it was configured
+     * with. The method changes only membership 1 of a cluster without replicas, and returns any other membership
+     * unchanged.
      */
     public Membership withOwn(ClusterLayout own) {
         if (number != 1 || replicas || own.replicas()) {
@@ -177,9 +182,9 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
 
     /**
      * Returns the id of the log that acceptors form with this membership. The id is a hash of the acceptors' ids and
-     * storage ids, the quorum sizes, the level and the flag {@code replicas}. So acceptors that disagree on any of
-     * these cannot form a log together. Proposers and learners are not part of the hash, because at first each node may
-     * be configured with different proposers and learners.
+     * storage ids, the quorum sizes, the level and the flag {@code replicas}. Acceptors that disagree on any of these
+     * compute different ids, and so cannot form a log together. Proposers and learners are not part of the hash,
+     * because at first each node may be configured with different proposers and learners.
      */
     public LogId logId() {
         long aboveOldest = (long) level - Levels.OLDEST;
@@ -193,7 +198,10 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
         return new LogId(hash == 0 ? 1 : hash);
     }
 
-    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    /**
+     * Compares all fields. A record's generated {@code equals} and {@code hashCode} are linked on first use, which
+     * slows a node's startup, so both are written explicitly.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Membership that && number == that.number && level == that.level

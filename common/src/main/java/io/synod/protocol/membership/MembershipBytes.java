@@ -128,8 +128,8 @@ public final class MembershipBytes {
                     new Membership(number, level, replicas == 1, new Quorums(acceptors.size(), phase1, phase2),
                             trimQuorum, acceptors, proposers, learners);
             // Acceptor ids must be small enough for a set of acceptors to fit into the bits of an int. From membership
-            // 2 on, there must also be a proposer and a learner, because nodes no longer take these from their
-            // configuration.
+            // 2 on, there must also be a proposer and a learner, because nodes then take the proposers and learners
+            // from the membership instead of their own configuration.
             boolean usable = read.layout().acceptors() <= Quorums.ACCEPTORS_MAX
                     && (number <= 1 || !proposers.isEmpty() && !learners.isEmpty());
             return usable ? read : null;

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A requested change of the cluster's membership.
  *
- * @param put the nodes to add, or to move to another address. An acceptor that lost its store is listed here with its
- *     present address
+ * @param put the nodes to add, or to move to another address. To readmit an acceptor that lost its store, list it here
+ *     with its present address
  * @param removed the nodes to remove
  * @param phase1 the new size of a phase-1 quorum. If both present quorums are majorities, null means a majority of the
  *     resulting acceptors. Otherwise null keeps the present size
@@ -56,7 +56,7 @@ public record MembershipChange(
         /**
          * Creates a refusal.
          *
-         * @param passing whether the refusal is temporary, because some node has not been heard yet
+         * @param passing whether the refusal is temporary, because some node has not been heard from yet
          */
         public RefusedException(String why, boolean passing) {
             super(why);
@@ -114,9 +114,9 @@ public record MembershipChange(
                 changes |= put(new Member(place.node.id(), StorageId.UNKNOWN, place.address, place.http), learners);
             }
             if (!changes && place.node.type().hosts(RoleType.ACCEPTOR)) {
-                // The acceptor is already a member with this store, as far as is known. But it may be named in the
-                // change because it has just lost the store, and has not yet reported the new one. Refuse the whole
-                // change rather than list a lost store in the new membership.
+                // The membership already lists this acceptor with the store that it last reported. Perhaps the change
+                // names the acceptor because that store was just lost, and the acceptor has not reported its new store
+                // yet. Refuse the whole change, so that the new membership does not list a lost store.
                 throw new RefusedException(
                         place.node + " is a member, with the store that it was heard with last: nothing would change");
             }

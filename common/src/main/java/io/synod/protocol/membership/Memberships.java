@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A log's newest and previous membership, which are the only two that are still needed. The previous membership governs
- * the instances from {@code previousStart} to {@code start - 1}. A change of members takes effect only after a delay,
- * so a node that knows all decisions up to an instance also knows the memberships of the next {@link #ALPHA} instances
- * (Lamport, <em>Paxos Made Simple</em>, section 3).
+ * the instances from {@code previousStart} to {@code start - 1}. A change of members takes effect {@link #ALPHA}
+ * instances after it is decided. So a node that knows all decisions up to an instance also knows the memberships of the
+ * next {@link #ALPHA} instances (Lamport, <em>Paxos Made Simple</em>, section 3).
  *
  * @param logId the log; unknown until the node has learned of one
  * @param continues the former log that this log continues, for example after the loss of a quorum; unknown if there is
@@ -45,8 +45,8 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
 
     /**
      * Returns the initial memberships of a newly formed log. If the log continues a former log, its first membership
-     * starts after the last instance taken over. That instance and the former log's id are then hashed into the new
-     * log's id.
+     * starts after the last instance taken over. The new log's id is then a hash that also covers that last instance
+     * and the former log's id.
      */
     public static Memberships formed(Membership first, @Nullable Continuation continuation) {
         if (continuation == null) {
@@ -68,7 +68,8 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
 
     /**
      * Returns the memberships for a node that switches to another log. The node keeps the same members until it is told
-     * the members of the new log. The membership number is reset to 0, because membership numbers count within one log.
+     * the members of the new log. The membership number is reset to 0, because each log numbers its memberships
+     * separately.
      */
     public Memberships ofOtherLog(LogId other) {
         Membership configured =
@@ -110,8 +111,8 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
     }
 
     /**
-     * Returns whether a node is not a member, because it was removed or has not been added yet. Before the first change
-     * of members, the result is always false.
+     * Returns whether a node is missing from the newest membership, because it was removed or has not been added yet.
+     * Before the first change of members, the result is always false.
      */
     public boolean leaveOut(NodeId node) {
         return number() > 1 && !newest.nodes().contains(node);
@@ -124,8 +125,8 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
      */
     public boolean continuesAs(Continuation configured) {
         if (!continues.isKnown()) {
-            // The former log's id may merely have been forgotten. Under earlier builds, an acceptor that rejoined lost
-            // that id, and then told other nodes that there was no former log.
+            // No former log is recorded, but there may still have been one. In earlier builds, an acceptor forgot the
+            // former log's id when it rejoined, and then told other nodes that there was no former log.
             boolean mayBeForgotten = hasEarlierRejoin(newest) || previous != null && hasEarlierRejoin(previous);
             return mayBeForgotten && !configured.ends(logId);
         }
@@ -149,15 +150,15 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
         return previous != null && instance >= previousStart ? previous : null;
     }
 
-    /** Returns whether an acceptor's store votes in an instance (rule M6). */
+    /** Returns whether an acceptor with the given store may vote in an instance (rule M6). */
     public boolean votes(int acceptor, StorageId store, long instance) {
         Membership members = at(instance);
         return members != null && members.names(acceptor, store);
     }
 
     /**
-     * Returns whether the newest or the previous membership names an acceptor's store. Only then may the acceptor make
-     * promises and answer learners during linearizable reads (rule M6).
+     * Returns whether the newest or the previous membership names an acceptor's store. If neither does, the acceptor
+     * must not make promises, and must not answer learners during linearizable reads (rule M6).
      */
     public boolean names(int acceptor, StorageId store) {
         return newest.names(acceptor, store) || previous != null && previous.names(acceptor, store);
@@ -174,8 +175,8 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
 
     /**
      * Returns the memberships that apply after {@code next} is decided in {@code instance} (rule M1). All lower
-     * instances must be decided and already reflected here. If the number of {@code next} is not the newest number plus
-     * one, another change came first, and {@code next} has no effect.
+     * instances must be decided and already reflected here. {@code next} takes effect only if its number is one above
+     * the newest membership's number. Any other number means that another change came first.
      */
     public Memberships decided(Membership next, int distance, long instance) {
         return next.number() == newest.number() + 1
@@ -199,7 +200,10 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
         return logId.isKnown() && logId.equals(other.continues);
     }
 
-    /** This method and {@code hashCode} are written out, because linking generated ones slows a node's start. */
+    /**
+     * Compares all fields. A record's generated {@code equals} and {@code hashCode} are linked on first use, which
+     * slows a node's startup, so both are written explicitly.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Memberships that && logId.equals(that.logId) && continues.equals(that.continues)

@@ -3,7 +3,8 @@ package io.synod.protocol.message;
 import io.synod.protocol.Ballot;
 
 /**
- * Acceptor to proposer: an accept was refused though its ballot was high enough, and nothing has changed.
+ * Acceptor to proposer: an {@link Accept} was refused although its ballot was high enough. The acceptor's state has not
+ * changed.
  *
  * @param ballot the ballot of the accept
  * @param instance the instance of the accept

@@ -5,7 +5,7 @@ import io.synod.protocol.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Phase 2b, acceptor to the proposer of the ballot and to learners: the acceptor has accepted a value.
+ * Phase 2b, sent by an acceptor to the ballot's proposer and to learners: the acceptor has accepted a value.
  *
  * @param ballot the ballot of the acceptor's vote. If the message has a value, that value was accepted at this ballot
  * @param instance the instance

@@ -5,16 +5,16 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 
 /**
- * The status that an acceptor sends in each heartbeat interval to all proposers, configured learners and registered
- * clients.
+ * An acceptor's status. The acceptor sends it once per heartbeat interval to all proposers, configured learners and
+ * registered clients.
  *
  * @param storageId the acceptor's storage id
  * @param logId the log that the acceptor belongs to, or {@link LogId#UNKNOWN}
  * @param status whether the acceptor votes
  * @param promised the ballot that the acceptor has promised
- * @param leader the ballot of the leader that the acceptor heard last, or {@link Ballot#NONE}
- * @param leaderSilentMicros the time since the acceptor last heard that leader, in microseconds; {@link Long#MAX_VALUE}
- *     if it has never heard a leader
+ * @param leader the ballot of the leader that the acceptor last heard from, or {@link Ballot#NONE}
+ * @param leaderSilentMicros the time since the acceptor last heard from that leader, in microseconds;
+ *     {@link Long#MAX_VALUE} if it has never heard from a leader
  * @param trimPoint the instance up to which the acceptor has dropped its votes
  * @param watermark all instances up to this one are decided, as far as the acceptor has heard
  * @param highestAccepted the highest instance that the acceptor has accepted, or its trim point if that is higher

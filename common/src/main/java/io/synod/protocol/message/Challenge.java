@@ -1,10 +1,10 @@
 package io.synod.protocol.message;
 
 /**
- * Asks a node to return a token. The challenge is sent to the node's configured address, or to a client's source
- * address.
+ * Asks a node to prove that it is running at its address, by sending a token back. The challenge is sent to the node's
+ * configured address, or to a client's source address.
  *
- * <p>A node challenges each new incarnation (each start of a process) of a peer, and acts on no datagram from that
+ * <p>A node challenges each new incarnation (each start of a process) of a peer. It ignores the datagrams from that
  * incarnation until the token comes back. So a datagram from a former incarnation or a forged source has no effect,
  * except that it triggers one small challenge.
  *
@@ -26,8 +26,9 @@ public record Challenge(long token) implements NodeMessage, LearnerMessage {
 
     /**
      * Returns whether a token belongs to a probe, which is the case if the token's upper 32 bits are zero. One in four
-     * billion ordinary tokens is mistaken for a probe's token. The mistake is harmless: the message then also reaches
-     * the node's roles, where a learner sends an extra {@link Report} and the other roles ignore it.
+     * billion ordinary tokens is mistaken for a probe's token. The mistake is harmless. The node merely passes the
+     * message on to its roles as well. A learner then sends an extra {@link Report}, and the other roles ignore the
+     * message.
      */
     public static boolean isProbe(long token) {
         return token >>> Integer.SIZE == 0;

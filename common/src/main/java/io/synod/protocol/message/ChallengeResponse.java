@@ -16,8 +16,9 @@ public record ChallengeResponse(long token) implements NodeMessage, ProposerMess
     private static final long LEVEL_MASK = 0xFF;
 
     /**
-     * Returns the response by which a client announces the highest protocol level that it speaks. A challenge response
-     * is used because a level-2 build ignores an unsolicited response, but would reject a new type of message.
+     * Returns the response by which a client announces the highest protocol level that it speaks. The announcement
+     * takes this form for the sake of level-2 builds. They ignore a challenge response that they did not ask for, but
+     * would reject a new type of message.
      */
     public static ChallengeResponse ofLevel(int highest) {
         return new ChallengeResponse(LEVEL_PREFIX | highest);

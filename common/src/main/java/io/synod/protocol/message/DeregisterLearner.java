@@ -1,7 +1,7 @@
 package io.synod.protocol.message;
 
 /**
- * Learner to acceptor: end my registration. The acceptor does so only if the registration and this message come from
- * the same incarnation of the learner.
+ * Learner to acceptor: end my registration. The acceptor ends the registration only if it was made by the same
+ * incarnation (the same run of the learner's process).
  */
 public record DeregisterLearner() implements AcceptorMessage {}

@@ -10,8 +10,8 @@ import io.synod.protocol.StorageId;
  * @param noted the storage id that the sender has recorded for the receiver. It is the id in the request, unless the
  *     sender had already recorded a different id
  * @param own the sender's own storage id
- * @param logId the log that the sender belongs to. If the sender has no log yet, this is the log that a learner has
- *     reported to it, or else the log that it would form. It can compute that last id only from the storage ids of all
- *     acceptors, and sends {@link LogId#UNKNOWN} until it has them
+ * @param logId the log that the sender belongs to. A sender that has no log yet uses the log id that a learner has
+ *     reported to it. Without such a report, the sender computes the new log's id from the storage ids of all
+ *     acceptors. If it still lacks some storage ids, it sends {@link LogId#UNKNOWN}
  */
 public record FormReply(StorageId noted, StorageId own, LogId logId) implements AcceptorMessage {}

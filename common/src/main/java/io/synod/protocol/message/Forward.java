@@ -4,11 +4,11 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 
 /**
- * Proposer to leader: passes on a client's submit, because the proposer that received the submit does not lead. A
- * submit is forwarded at most once.
+ * Proposer to leader: a client's {@link Submit}, passed on by a proposer that is not the leader. A submit is forwarded
+ * at most once.
  *
  * @param logId the log that the entries are for
- * @param client the incarnation of the client
+ * @param client the client's incarnation, the random number that identifies it
  * @param attempt the client's number for the submit, or {@link #NO_ATTEMPT} for entries that a former leader had
  *     queued. If those entries are refused, nobody is told
  * @param entries the entries of the submit

@@ -21,8 +21,8 @@ public record KeyLocated(long instance, SessionId session, long number, long del
     public static final long NOWHERE = 0;
 
     /**
-     * The digest in {@code value} that says that an atomic append was refused, for example because a condition failed.
-     * The success of an append without an idempotency key is reported as {@link Digest#NONE}.
+     * A special digest for the field {@code value}. It means that an atomic append was refused, for example because a
+     * condition failed. If an append without an idempotency key succeeds, the field holds {@link Digest#NONE}.
      */
     public static final Digest CONFLICT = new Digest(0, 1);
 }

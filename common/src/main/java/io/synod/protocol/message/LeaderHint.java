@@ -1,8 +1,8 @@
 package io.synod.protocol.message;
 
 /**
- * Proposer to client: which proposer leads. A proposer sends the hint when it forwards a submit, so that the client
- * sends its next submit directly to the leader.
+ * Proposer to client: which proposer leads. A proposer sends the hint when it forwards a {@link Submit}, so that the
+ * client sends its next submit directly to the leader.
  *
  * @param leaderId the id of the proposer that leads, or {@link #NOBODY}
  */

@@ -6,9 +6,9 @@ import io.synod.protocol.SessionId;
 
 /**
  * Client to learner: which value was delivered under this idempotency key, and at which position? The learner inside a
- * client does not keep the table of keys, so the client asks a configured learner. It asks once its own value with that
- * key, and all earlier values of the session, are decided. A learner does not answer if it has not delivered the
- * instance yet, or if it belongs to another log. The client then asks again, or asks another learner.
+ * client does not keep the table of keys, so the client asks a configured learner. The client first waits until its own
+ * value with that key is decided, along with all earlier values of the session. A learner does not answer if it has not
+ * delivered the instance yet, or if it belongs to another log. The client then asks again, or asks another learner.
  *
  * @param logId the log
  * @param instance the instance by which the client's value and all earlier values of its session were decided

@@ -7,7 +7,7 @@ import io.synod.protocol.SessionId;
  *
  * @param instance the instance asked about
  * @param session the session asked about
- * @param number the number asked about
+ * @param number the value's number in its session, as given in the request
  * @param index the value's index among the values delivered in the instance, from 0; {@link #UNKNOWN} if the learner no
  *     longer remembers the instance, or did not deliver the value in that instance
  */

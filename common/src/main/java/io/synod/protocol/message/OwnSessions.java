@@ -4,10 +4,11 @@ import io.synod.protocol.SessionId;
 import java.util.List;
 
 /**
- * Client to acceptors, after a {@link RegisterLearner}, from protocol level 3 on: these are my sessions. If an instance
- * involves none of them, the acceptor may hold back the vote that it sends to this client, and bundle it with other
- * votes. The acceptor may also replace the {@linkplain io.synod.protocol.entry.Envelopes envelopes} of other sessions
- * with one summary. The message is a hint. If it is lost or outdated, outcomes are delayed but still correct.
+ * Client to acceptors: these are my sessions. From protocol level 3 on, a client sends this message after a
+ * {@link RegisterLearner}. If an instance involves none of these sessions, the acceptor may delay sending its vote to
+ * the client, in order to send several votes together. The acceptor may also replace the
+ * {@linkplain io.synod.protocol.entry.Envelopes envelopes} of other sessions with one summary. The message is a hint.
+ * If it is lost or outdated, outcomes are delayed but still correct.
  *
  * @param sessions at most {@link #SESSIONS_MAX} sessions; an empty list withdraws the hint
  */

@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * Phase 1b, acceptor to proposer: one page of a promise. It reports everything accepted in instances {@code from} to
- * {@code through}. If an instance of that range is neither listed nor trimmed, this acceptor has accepted nothing in
- * it.
+ * {@code through}. If the page omits an instance of that range, the acceptor has either trimmed that instance or
+ * accepted nothing in it.
  *
  * @param ballot the ballot promised
  * @param from the first instance the page covers

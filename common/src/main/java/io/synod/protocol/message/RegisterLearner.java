@@ -4,8 +4,8 @@ import io.synod.protocol.LogId;
 
 /**
  * Learner (or client) to acceptor: register me until the lease runs out. The learner repeats the message to renew the
- * lease. It also does so at once when the acceptor has restarted, or when the learner starts or stops wanting values
- * from this acceptor.
+ * lease. It also repeats the message immediately when the acceptor has restarted, or when the learner starts or stops
+ * wanting values from this acceptor.
  *
  * @param logId the log that the learner knows, or {@link LogId#UNKNOWN}. If the learner has delivered instances of this
  *     log, the acceptor refuses to form a different log

@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * Says how much of the log a configured learner holds. The learner sends the report to acceptors and to the other
- * learners, and also in answer to a leader's probe (see {@link Challenge}). A report under a new storage id voids the
- * reports under the old id.
+ * learners, and also in answer to a leader's probe (see {@link Challenge}). If the learner reports a new storage id,
+ * its earlier reports no longer count.
  *
  * @param storageId the learner's storage id
  * @param logId the log that the learner belongs to

@@ -4,8 +4,8 @@ import io.synod.protocol.LogId;
 import java.util.List;
 
 /**
- * Learner to acceptors: trim the instances up to {@code instance}, as far as enough learners (the trim quorum) have
- * stored them. Only a learner that is allowed to trim sends this request.
+ * Learner to acceptors: trim (delete) the instances up to {@code instance}. An acceptor trims an instance only after
+ * enough learners (normally the trim quorum) have stored it. Only a learner that is allowed to trim sends this request.
  *
  * @param logId the log that is to be trimmed
  * @param instance the highest instance to trim; with 0, the request merely asks for the acceptor's trim state

@@ -8,8 +8,8 @@ import java.util.List;
  * @param asked the highest instance that a learner has asked to trim
  * @param trimPoint how far this acceptor has trimmed
  * @param excluded the ids of learners that this acceptor does not wait for
- * @param held for each learner id, the instance up to which that learner has reported the log as stored; 0 for a
- *     learner that has not reported
+ * @param held the last instance that each learner has reported as stored, indexed by learner id; 0 for a learner that
+ *     has not reported
  */
 public record TrimState(long asked, long trimPoint, List<Integer> excluded, List<Long> held) implements LearnerMessage {
     public TrimState {

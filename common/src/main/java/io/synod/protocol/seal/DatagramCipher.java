@@ -10,10 +10,10 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * Seals (encrypts and authenticates) or opens (verifies and decrypts) datagrams with AES-GCM. A cipher serves one
- * incarnation of one sender for one epoch. An epoch is a range of 2^23 sequence numbers that share a key. Everything
- * after the header is encrypted. The tag covers the encrypted bytes, the header and the identity of the receiver, so no
- * other node can open the datagram. Not thread-safe.
+ * Seals (encrypts and authenticates) or opens (verifies and decrypts) datagrams with AES-GCM. Each cipher belongs to
+ * one incarnation of a sender (one run of its process), and is valid for one epoch. An epoch is a range of 2^23
+ * sequence numbers that share a key. Everything after the header is encrypted. The tag covers the encrypted bytes, the
+ * header and the identity of the receiver, so no other node can open the datagram. Not thread-safe.
  *
  * <p>The nonce is the datagram's sequence number. Random 96-bit nonces can collide, so they would limit a key to 2^32
  * datagrams (NIST SP 800-38D, section 8.3). At 100,000 datagrams a second, that limit is reached in half a day.
@@ -128,8 +128,8 @@ public final class DatagramCipher {
     /**
      * Returns the bytes that identify a receiver in the authenticated data: a configured node's type and id, or a
      * client's incarnation. A client's random incarnation may happen to give the same bytes as a configured node's type
-     * and id. That is harmless, because a node never uses the same key for datagrams to clients and for datagrams to
-     * configured nodes.
+     * and id. That is harmless, because datagrams to clients and datagrams to configured nodes are sealed with
+     * different keys.
      */
     public static byte[] receiverBytes(NodeId receiver) {
         return ByteBuffer.allocate(RECEIVER_BYTES)

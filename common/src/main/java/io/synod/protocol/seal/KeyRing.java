@@ -5,8 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a node. The node seals with the first key, and accepts datagrams that are sealed with any of the keys. A
- * ring has one key, or two while keys are rotated. All keys have the same scope.
+ * The keys of a node. The node seals (encrypts and authenticates) its datagrams with the first key, and accepts
+ * datagrams that are sealed with any of the keys. A ring has one key, or two while keys are rotated. All keys have the
+ * same scope.
  *
  * <p>In the text of a ring, keys are separated by line breaks or commas, and a {@code #} begins a comment.
  *
@@ -61,7 +62,7 @@ public record KeyRing(List<SealKey> keys) {
         return new KeyRing(keys);
     }
 
-    /** The key to seal with. */
+    /** The key with which the node seals (encrypts and authenticates) its datagrams. */
     public SealKey sending() {
         return keys.getFirst();
     }
@@ -70,7 +71,7 @@ public record KeyRing(List<SealKey> keys) {
         return keys.getFirst().scope();
     }
 
-    /** Returns the key of an id, or null if the ring has none. */
+    /** Returns the key with the given id, or null if the ring has none. */
     public @Nullable SealKey find(int id) {
         for (int i = 0; i < keys.size(); i++) {
             if (keys.get(i).id() == id) {

@@ -6,7 +6,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key from which the keys of senders are derived ({@link SenderKeys}). It is never used to seal anything itself.
+ * A master key, from which {@link SenderKeys} derives the keys of each sender. The master key itself never encrypts
+ * anything.
  *
  * <p>The key's text is {@code ID SCOPE SECRET}. The id is a number from 1 to 255, by which datagrams name the key. The
  * scope is {@code cluster} or {@code client}. The secret is 32 random bytes in Base64.
@@ -20,9 +21,9 @@ public final class SealKey {
     private final int id;
     private final KeyScope scope;
     private final byte[] secret;
-    /** The secret from which the keys for datagrams to and from clients are derived. */
+    /** The secret for deriving the keys that protect datagrams to and from clients. */
     private final byte[] clientSecret;
-    /** The secret from which the keys for datagrams between the cluster's nodes are derived; null in a client key. */
+    /** The secret for deriving the keys that protect datagrams between the cluster's nodes; null in a client key. */
     private final byte @Nullable [] memberSecret;
 
     SealKey(int id, KeyScope scope, byte[] secret) {
@@ -38,7 +39,7 @@ public final class SealKey {
         this.memberSecret = cluster ? SenderKeys.memberSecret(secret) : null;
     }
 
-    /** Draws a new cluster key. The generator must be cryptographically secure. */
+    /** Generates a new cluster key. The random generator must be cryptographically secure. */
     public static SealKey draw(int id, RandomGenerator random) {
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);

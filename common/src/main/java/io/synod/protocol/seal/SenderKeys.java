@@ -9,9 +9,10 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives the keys of a sender's incarnation from a {@link SealKey} (HKDF-SHA256, RFC 5869). There is one key for each
- * epoch. An epoch is a range of 2^23 sequence numbers. No nonce is used twice under one key: the nonce is the sequence
- * number, which an incarnation never repeats, and a restarted sender has a new incarnation and thus new keys.
+ * Derives a sender's keys from a {@link SealKey} (HKDF-SHA256, RFC 5869). Each incarnation of the sender (each run of
+ * its process) has one key per epoch. An epoch is a range of 2^23 sequence numbers. No nonce is used twice under one
+ * key, because the nonce is the sequence number, which an incarnation never repeats. A restarted sender has a new
+ * incarnation, and therefore new keys.
  *
  * <p>There are two families of keys. The keys for datagrams between the cluster's nodes can be derived only from a
  * cluster key. The keys for datagrams to and from clients can also be derived from the client key. Not thread-safe.
@@ -40,8 +41,8 @@ public final class SenderKeys {
     }
 
     /**
-     * Returns the cipher for the datagrams that one incarnation of a sender sends to receivers of one type during one
-     * epoch.
+     * Returns the cipher for a sender's datagrams. The cipher is valid for the given incarnation of the sender, for the
+     * given type of receiver, and for one epoch.
      *
      * @param id the sender's configured id; 0 for a client
      * @param sequence the sequence number of any datagram of the epoch

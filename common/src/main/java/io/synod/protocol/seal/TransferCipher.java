@@ -11,13 +11,13 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals (encrypts and authenticates) or opens the byte stream that one node of the cluster sends to another in answer
- * to one request. Each answer has its own key. That key is derived from three inputs: the cluster key, a random salt
- * from each side, and a description of the request and the answer.
+ * Seals (encrypts and authenticates) or opens (verifies and decrypts) a byte stream between two nodes of the cluster.
+ * The stream is the answer to one request. Each answer has its own key. That key is derived from three inputs: the
+ * cluster key, a random salt from each side, and a description of the request and the answer.
  *
  * <p>The stream is cut into chunks. Each chunk is sealed with AES-GCM, with the chunk's number as the nonce, and the
- * last chunk is marked as the last. So without the cluster key nobody can read the stream, or change, truncate, replay
- * or reorder it unnoticed. A cipher is used for one answer, by one thread.
+ * last chunk is marked as the last. So an attacker without the cluster key cannot read the stream, and any attempt to
+ * change, truncate, replay or reorder it is detected. A cipher is used for one answer, by one thread.
  */
 public final class TransferCipher {
 
@@ -42,7 +42,7 @@ public final class TransferCipher {
      * @param sealKey a cluster key, not a client key
      * @param asked the salt of the requesting side
      * @param answered the salt of the answering side, drawn for this answer alone
-     * @param about a description of the request, and of any metadata of the answer that travels outside the sealed
+     * @param about a description of the request. It also includes the answer's metadata that is sent outside the sealed
      *     stream, such as HTTP headers
      */
     public TransferCipher(SealKey sealKey, long clusterId, byte[] asked, byte[] answered, String about) {

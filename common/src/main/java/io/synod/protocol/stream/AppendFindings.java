@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A learner's findings when it checks the conditions and moves of an {@link AtomicAppend} against the whole log. A move
- * changes the stored position of a consumer. The check covers every value that was delivered before the request.
+ * The result of a learner's check of an {@link AtomicAppend}. The learner checks the append's conditions and moves
+ * against the whole log. A move changes the stored position of a consumer. The check covers every value that was
+ * delivered before the request.
  *
  * @param conditions one finding for each condition, in the order of the conditions
  * @param consumers for each move, the present position of its consumer; {@link Place#NOWHERE} if the consumer does not
@@ -25,7 +26,10 @@ public record AppendFindings(LogId log, List<Finding> conditions, List<Place> co
         UNCHANGED,
         /** The stream has changed since the position in the condition: it has a value at {@link Finding#place}. */
         CHANGED,
-        /** The condition names a position that retention has dropped. The log now begins at {@link Finding#place}. */
+        /**
+         * The learner has dropped the log at the condition's position because of a retention limit. The log now begins
+         * at {@link Finding#place}.
+         */
         GONE
     }
 

@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>the number of conditions (1 byte), then each condition as a name and a place.
  * </ol>
  *
- * @param hasKey whether the append's key is an idempotency key. Otherwise the key is a dummy, whose purpose is to make
- *     the client ask a learner whether the append succeeded. A client asks about every value that has a key
+ * @param hasKey whether the append's key is an idempotency key. If false, the append has a dummy key. A client asks a
+ *     learner for the outcome of every value that has a key, so the dummy key makes the client find out whether the
+ *     append succeeded
  * @param values the labeled values, each preceded by its length, as in the body of a block of values
  */
 public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves, List<Condition> conditions) {
@@ -37,7 +38,7 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
     public record Condition(String stream, Place since) {}
 
     /**
-     * Moves a consumer to the place {@code to}, provided that the consumer is at the place {@code from}.
+     * Changes a consumer's stored position to {@code to}, provided that its current position is {@code from}.
      *
      * @param from {@link Place#NOWHERE} for a consumer that does not exist yet
      * @param to {@link Place#NOWHERE} to delete the consumer
@@ -125,8 +126,9 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
     }
 
     /**
-     * Returns the digest by which learners tell a repeat of this append from a different append with the same key. It
-     * does not cover the conditions, so a repeat may have other conditions (rule T4).
+     * Returns a digest that identifies this append. When two appends have the same key, learners compare their digests
+     * to find out whether the second repeats the first. The digest does not cover the conditions, so a repeat may have
+     * different conditions (rule T4).
      */
     public Digest identity() {
         return hasKey ? Digest.of(withConditions(List.of()).toBytes()) : Digest.NONE;

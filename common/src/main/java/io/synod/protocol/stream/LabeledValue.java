@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value with streams or headers, in the form in which the log stores it. Bytes that do not fit the following layout
- * are a plain value.
+ * A value together with its labels, as the log stores it. The labels are the value's headers and the names of the
+ * streams that it belongs to. Bytes that do not fit the following layout are treated as a plain value without labels.
  *
  * <ol>
  *   <li>a mark (7 bytes) and a kind (1 byte);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The streams and headers of a value.
+ * The labels of a value: the names of the streams that it belongs to, and its headers.
  *
  * @param headers the names and texts of the headers, in the order in which they were given
  */
@@ -30,8 +30,8 @@ public record Labels(List<String> streams, Map<String, String> headers) {
 
     /**
      * Returns a value with these labels attached, in the form in which it is submitted. A value without labels is
-     * normally returned unchanged. But if it happens to begin with the mark of a labeled value, it is encoded with
-     * empty labels, so that readers do not misinterpret it.
+     * normally returned unchanged. But if it happens to begin with the bytes that mark a {@link LabeledValue}, it is
+     * encoded with empty labels, so that readers do not misinterpret it.
      *
      * @throws IllegalArgumentException if the labels exceed a limit. The exception's message names the limit
      */

@@ -26,7 +26,7 @@ public record StreamFilter(List<StreamFilter.Pattern> patterns) {
     /**
      * Creates a filter from names of streams. A name that ends in an asterisk is a prefix.
      *
-     * @throws IllegalArgumentException if the names are too many or a name is invalid. The exception's message names
+     * @throws IllegalArgumentException if there are too many names or a name is invalid. The exception's message names
      *     the limit
      */
     public static StreamFilter of(List<String> texts) {

@@ -3,7 +3,8 @@ package io.synod.protocol.stream;
 import io.synod.protocol.Bytes;
 
 /**
- * The bounds of names, headers and appends. Each check throws an {@link IllegalArgumentException} that names the bound.
+ * The limits on names, headers and appends. A failed check throws an {@link IllegalArgumentException} that names the
+ * limit.
  */
 public final class StreamLimits {
 
@@ -12,7 +13,7 @@ public final class StreamLimits {
 
     public static final int STREAMS_A_VALUE_MAX = 8;
 
-    /** The maximum number of bytes of UTF-8 that the names and texts of one value's headers may have together. */
+    /** The maximum total size of a value's headers, counting their names and texts, in bytes of UTF-8. */
     public static final int HEADER_BYTES_MAX = 4_096;
 
     public static final int VALUES_AN_APPEND_MAX = 1_000;
@@ -63,8 +64,8 @@ public final class StreamLimits {
     }
 
     /**
-     * Returns whether a text can be encoded in UTF-8 and, unless {@code allowsControls} is set, has no control
-     * characters.
+     * Returns whether a text is valid. It must be encodable in UTF-8, and may contain control characters only if
+     * {@code allowsControls} is set.
      */
     static boolean isText(String text, boolean allowsControls) {
         for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
