@@ -437,7 +437,7 @@ public final class Learner implements Role {
                     if (acceptors.isOfLog(from.id())) {
                         trim.onTrimPoint(beacon.trimPoint(), delivered());
                         if (beacon.nearlyFull()) {
-                            trim.onNearlyFull(beacon.trimPoint(), beacon.highestAccepted(), delivered(), nowNanos);
+                            trim.onNearlyFull(from.id(), beacon, delivered(), nowNanos);
                         }
                     }
                 }

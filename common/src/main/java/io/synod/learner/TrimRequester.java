@@ -1,6 +1,7 @@
 package io.synod.learner;
 
 import io.synod.protocol.LogId;
+import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.TrimRequest;
 import io.synod.protocol.message.TrimState;
 import io.synod.role.Effects;
@@ -11,6 +12,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -30,6 +32,15 @@ final class TrimRequester {
 
     /** How many bytes were delivered up to an instance. */
     private record Mark(long instance, long bytes) {}
+
+    /**
+     * How far one nearly full acceptor is asked to trim, if that is further than the other acceptors.
+     *
+     * @param nextNanos the earliest time at which that acceptor's beacons may cause another request
+     */
+    private record OwnTarget(long instance, long nextNanos) {
+        static final OwnTarget NONE = new OwnTarget(0, Long.MIN_VALUE);
+    }
 
     private static final class Request {
         final long number;
@@ -86,7 +97,8 @@ final class TrimRequester {
      */
     private long takenOverAt;
     private long takeOverNanos = Long.MAX_VALUE;
-    private long nextNearlyFullNanos = Long.MIN_VALUE;
+    /** The targets of the acceptors that have been nearly full, by acceptor id. */
+    private final TreeMap<Integer, OwnTarget> ownTargets = new TreeMap<>();
 
     TrimRequester(LearnerSettings settings) {
         this.settings = settings;
@@ -103,6 +115,7 @@ final class TrimRequester {
             finish(requests.removeFirst(), effects);
         }
         settings = members;
+        ownTargets.clear();
         asked = new long[members.layout().acceptors()];
         trimPoints = new long[members.layout().acceptors()];
         durable = new long[members.layout().acceptors()][members.layout().learners()];
@@ -175,26 +188,26 @@ final class TrimRequester {
      * request includes the newest instances too. If they were always spared, the acceptor would fill up and accept
      * nothing. Then nothing more would be delivered, and no further trim would be requested.
      *
-     * <p>The newest instances are included only up to {@code highestAccepted}, the highest instance that the nearly
-     * full acceptor has accepted. Trimming later instances would free no room at that acceptor, and clients may still
-     * have to fetch those instances from the other acceptors.
+     * <p>Only the nearly full acceptor is asked to trim the newest instances, because clients may still have to fetch
+     * them from the other acceptors. That request ends at the highest instance that the acceptor has accepted.
      */
-    void onNearlyFull(long trimPoint, long highestAccepted, long delivered, long nowNanos) {
-        if (!settings.trim().allowed() || nowNanos < nextNearlyFullNanos) {
+    void onNearlyFull(int acceptor, AcceptorBeacon beacon, long delivered, long nowNanos) {
+        if (!settings.trim().allowed()) {
             return;
         }
-        long wanted = Math.max(target, beforeSlack(delivered));
-        if (wanted <= trimPoint) {
-            wanted = Math.min(delivered, highestAccepted);
-        }
-        if (wanted <= trimPoint) {
-            // Nothing can be freed at this acceptor. Leave the rate limit untouched, so that another nearly full
-            // acceptor can still trigger a trim at once.
+        OwnTarget own = ownTargets.getOrDefault(acceptor, OwnTarget.NONE);
+        if (nowNanos < own.nextNanos()) {
             return;
         }
-        nextNearlyFullNanos = nowNanos + NEARLY_FULL_NANOS;
         countFrom(delivered);
-        ask(wanted, nowNanos);
+        ask(beforeSlack(delivered), nowNanos);
+        long instance = own.instance();
+        long newest = Math.min(delivered, beacon.highestAccepted());
+        if (target <= beacon.trimPoint() && newest > Math.max(instance, beacon.trimPoint())) {
+            instance = newest;
+            nextSendNanos = nowNanos;
+        }
+        ownTargets.put(acceptor, new OwnTarget(instance, nowNanos + NEARLY_FULL_NANOS));
     }
 
     /**
@@ -255,7 +268,7 @@ final class TrimRequester {
     void onRestart(int acceptor, long nowNanos) {
         asked[acceptor] = 0;
         excludedAt.set(acceptor, List.of());
-        if (target > 0 || !excluded.isEmpty()) {
+        if (target > 0 || !excluded.isEmpty() || ownTargets.containsKey(acceptor)) {
             nextSendNanos = Math.min(nextSendNanos, nowNanos);
         }
     }
@@ -297,12 +310,13 @@ final class TrimRequester {
         for (Request asking : requests) {
             wanted = Math.max(wanted, asking.wanted);
         }
-        TrimRequest request = new TrimRequest(logId, wanted, List.copyOf(excluded), settings.trim().goneNanos());
         boolean sent = false;
         for (int acceptor = 0; acceptor < asked.length; acceptor++) {
-            if (settings.layout().acceptorIds().contains(acceptor) && (!requests.isEmpty() || asked[acceptor] < wanted
+            long upTo = Math.max(wanted, ownTargets.getOrDefault(acceptor, OwnTarget.NONE).instance());
+            if (settings.layout().acceptorIds().contains(acceptor) && (!requests.isEmpty() || asked[acceptor] < upTo
                     || !excludedAt.get(acceptor).containsAll(excluded))) {
-                effects.send(settings.layout().acceptor(acceptor), request);
+                effects.send(settings.layout().acceptor(acceptor),
+                        new TrimRequest(logId, upTo, List.copyOf(excluded), settings.trim().goneNanos()));
                 sent = true;
             }
         }

@@ -92,10 +92,32 @@ class TrimRequesterTests {
     }
 
     @Test
+    void acceptorsThatHaveRoomKeepTheNewestInstances() {
+        LearnerHarness harness = harness(trimming(true, 500, 1L << 30, 100));
+        deliver(harness, 300, Bytes.EMPTY);
+        beacon(harness, 192, true);
+        assertThat(harness.sentToAcceptor(0, TrimRequest.class)).containsExactly(trim(192));
+        assertThat(harness.sentToAcceptor(1, TrimRequest.class)).containsExactly(trim(300));
+        assertThat(harness.sentToAcceptor(2, TrimRequest.class)).containsExactly(trim(192));
+    }
+
+    @Test
+    void anAcceptorThatNeverTrimsDoesNotDelayTheTrimOfAnother() {
+        LearnerHarness harness = harness(trimming(true, 500, 1L << 30, 100));
+        deliver(harness, 310, Bytes.EMPTY);
+        beacon(harness, 0, true);
+        harness.forget();
+        harness.say(2, new AcceptorBeacon(LearnerHarness.STORE, LearnerHarness.LOG, AcceptorBeacon.Status.VOTING,
+                Ballot.NONE, Ballot.NONE, Long.MAX_VALUE, 300, 0, 310, 10, true)).pass(MILLIS);
+        assertThat(harness.sentToAcceptor(2, TrimRequest.class)).containsExactly(trim(310));
+    }
+
+    @Test
     void aFullAcceptorWithNothingToTrimDoesNotDelayTheTrimOfAnother() {
         LearnerHarness harness = harness(trimming(true, 500, 1L << 30, 100));
         deliver(harness, 310, Bytes.EMPTY);
         beacon(harness, 300, true);
+        harness.forget();
         harness.say(2, new AcceptorBeacon(LearnerHarness.STORE, LearnerHarness.LOG, AcceptorBeacon.Status.VOTING,
                 Ballot.NONE, Ballot.NONE, Long.MAX_VALUE, 300, 0, 310, 10, true)).pass(MILLIS);
         assertThat(harness.sentToAcceptor(2, TrimRequest.class)).containsExactly(trim(310));

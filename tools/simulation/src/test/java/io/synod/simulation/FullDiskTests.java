@@ -8,6 +8,7 @@ import io.synod.client.ClientStats;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.NodeType;
 import io.synod.simulation.world.Host;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,8 +27,7 @@ class FullDiskTests {
         run.run(3_000 * MILLIS);
         Host client = run.cluster.hosts().stream().filter(host -> host.type() == NodeType.CLIENT).findFirst()
                 .orElseThrow();
-        Acceptor acceptor = Objects.requireNonNull(run.cluster.rolesOf(run.host(full)).acceptor());
-        run.host(full).execute((_, _) -> acceptor.diskNearlyFull(true));
+        run.host(full).execute((_, _) -> acceptor(run, full).diskNearlyFull(true));
         long before = counts(run, client).decided();
 
         for (int value = 0; value < VALUES; value++) {
@@ -39,6 +39,29 @@ class FullDiskTests {
 
         assertThat(counts(run, client).unknown()).isZero();
         assertThat(counts(run, client).decided() - before).isEqualTo(VALUES);
+    }
+
+    /** An acceptor whose disk is only low keeps accepting, so it always has new instances to trim. */
+    @ParameterizedTest
+    @ValueSource(strings = {"acceptor-0", "acceptor-1", "acceptor-2"})
+    void onlyTheAcceptorWhoseDiskIsLowTrimsTheNewestInstances(String low) {
+        DirectedRun run = new DirectedRun(
+                CalmOptions.ofClients(new ClusterLayout(3, 1, 1, false), CalmOptions.NETWORK, 1), Roles.GENUINE);
+        run.run(3_000 * MILLIS);
+        run.host(low).execute((_, _) -> acceptor(run, low).diskLow(true));
+
+        for (int value = 0; value < VALUES; value++) {
+            run.cluster.submit(1);
+            run.run(500 * MILLIS);
+        }
+
+        assertThat(List.of("acceptor-0", "acceptor-1", "acceptor-2"))
+                .filteredOn(name -> acceptor(run, name).view(run.host(name).localNanos()).trimPoint() > 0)
+                .containsExactly(low);
+    }
+
+    private static Acceptor acceptor(DirectedRun run, String name) {
+        return Objects.requireNonNull(run.cluster.rolesOf(run.host(name)).acceptor());
     }
 
     private static ClientStats counts(DirectedRun run, Host client) {
