@@ -51,8 +51,9 @@ public record Verdict(Level level, String title, String text) {
                     ? new Verdict(Level.BAD, "No answer.", "None of the cluster's services answers at its HTTP port.")
                     : new Verdict(Level.BAD, "Stopped.", "Nothing of the cluster runs. ./synod up starts it.");
         }
-        if (now.voting() < (leader == null ? now.neededToGoOn() : now.quorums().phase2())) {
-            return new Verdict(Level.BAD, "No quorum.", votes(now) + " and " + now.neededToGoOn()
+        int needed = leader == null ? now.neededToGoOn() : now.quorums().phase2();
+        if (now.voting() < needed) {
+            return new Verdict(Level.BAD, "No quorum.", votes(now) + " and " + needed
                     + " are needed, so nothing is decided. Not voting: "
                     + list(those(now, RoleType.ACCEPTOR, acceptor -> !acceptor.votes()), ServiceReport::whyNoVotes)
                     + "." + advice(now));

@@ -124,6 +124,13 @@ class VerdictTests {
     }
 
     @Test
+    void aLeaderWithoutAQuorumNamesThePhaseTwoQuorum() {
+        quorums = new Quorums(3, 3, 2);
+        down("acceptor-0", "acceptor-2");
+        assertThat(verdict()).startsWith("No quorum. 1 of 3 acceptors vote and 2 are needed");
+    }
+
+    @Test
     void learnersBehind() {
         set("learner-1", "delivered", 7_000);
         expect(GOOD, HEALTHY, true, true);
