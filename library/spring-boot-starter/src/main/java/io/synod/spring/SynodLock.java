@@ -27,6 +27,9 @@ public final class SynodLock implements DistributedLock {
     /** {@link #isStillHeld} may renew a lease early, during the last {@code 1 / SOON_PARTS} of its length. */
     private static final int SOON_PARTS = 10;
 
+    /** Without this limit, {@link #isStillHeld} would never return for a lease that is shorter than a round trip. */
+    private static final int RENEWALS_MAX = 3;
+
     private final Locks locks;
     private final String key;
     private final Duration lease;
@@ -187,7 +190,17 @@ public final class SynodLock implements DistributedLock {
             // Even a call with a wait of zero must allow time for the cluster to answer once.
             return before.renew(timeToLive, wait.isPositive() ? wait : soon);
         }
-        return before.renew(timeToLive);
+        // A lease counts from when its renewal was sent, so a late answer can leave nothing of the lease.
+        for (int i = 0; i < RENEWALS_MAX; i++) {
+            if (!before.renew(timeToLive)) {
+                return false;
+            }
+            if (before.isHeld()) {
+                return true;
+            }
+        }
+        throw new SynodException("the lease of '" + before.key() + "', " + timeToLive.toMillis()
+                + " ms, ran out before the cluster confirmed its renewal; use a longer lease");
     }
 
     /**

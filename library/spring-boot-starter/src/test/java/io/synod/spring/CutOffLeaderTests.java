@@ -1,6 +1,7 @@
 package io.synod.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,6 +85,27 @@ class CutOffLeaderTests {
         first.stop();
         awaitLeads(third);
         third.stop();
+    }
+
+    @Test
+    void lockingAgainHoldsTheLockEvenIfTheRenewalTookLongerThanTheLease() throws InterruptedException {
+        Duration timeToLive = Duration.ofSeconds(2);
+        SynodLock lock = here.obtain("a");
+        assertThat(lock.tryLock(SOON, timeToLive)).isTrue();
+        // This renewal makes the lease run out at once, so the next call must ask the cluster.
+        here.renewLock("a", Duration.ofMillis(1));
+        cluster.partition(Set.of(0));
+        CompletableFuture<Void> healed = CompletableFuture.runAsync(() -> cluster.partition(Set.of()),
+                CompletableFuture.delayedExecutor(timeToLive.toMillis(), TimeUnit.MILLISECONDS));
+
+        lock.lock(timeToLive);
+        try {
+            healed.join();
+        } finally {
+            lock.unlock();
+        }
+
+        assertThatNoException().as("the last unlock finds the lease still held").isThrownBy(lock::unlock);
     }
 
     @Test
