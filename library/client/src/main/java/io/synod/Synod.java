@@ -177,12 +177,21 @@ public final class Synod implements AutoCloseable {
         ObjectCopy<T> copy = Annotations.copyOf(type, object);
         Replicated<T> replicated = new Replicated<>(copy,
                 new ReplicatedObject<>(name, copy, node.appender(), node.log(), learners), node.appender()::callBack);
-        synchronized (this) {
-            // Forget closed copies, or their state would stay in memory for as long as this connection lives.
-            open.removeIf(Replicated::isClosed);
-            open.add(replicated);
+        try {
+            remember(replicated);
+        } catch (RefusedException e) {
+            // This connection was closed while the copy was being made, so nothing else would close the copy.
+            replicated.close();
+            throw e;
         }
         return replicated;
+    }
+
+    private synchronized void remember(Replicated<?> replicated) {
+        requireOpen();
+        // Forget closed copies, or their state would stay in memory for as long as this connection lives.
+        open.removeIf(Replicated::isClosed);
+        open.add(replicated);
     }
 
     /** Returns how many values and commands this process has submitted, grouped by outcome. */

@@ -10,10 +10,13 @@ import io.synod.LogReader;
 import io.synod.Position;
 import io.synod.RefusedException;
 import io.synod.Replicated;
+import io.synod.Snapshots;
 import io.synod.Synod;
 import io.synod.SynodException;
 import io.synod.protocol.seal.SealKey;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
@@ -67,6 +70,45 @@ class SingleNodeTests {
             assertThat(Objects.requireNonNull(reader.poll(SOON)).value()).isEqualTo(large);
             assertThat(leftovers.newSockets()).isEmpty();
             assertThat(leftovers.newThreads()).contains("paxos-loop");
+        }
+        assertThat(leftovers.newThreads()).isEmpty();
+    }
+
+    /** Runs an action when it is first saved, which {@link Synod#replicate} does to check the class. */
+    private static final class SaveHook implements Counter, Snapshots {
+
+        private Runnable atSave;
+
+        SaveHook(Runnable atFirstSave) {
+            atSave = atFirstSave;
+        }
+
+        @Override
+        public long add(long amount) {
+            return 0;
+        }
+
+        @Override
+        public long sum() {
+            return 0;
+        }
+
+        @Override
+        public void save(OutputStream out) {
+            atSave.run();
+            atSave = () -> {};
+        }
+
+        @Override
+        public void restore(InputStream in) {}
+    }
+
+    @Test
+    void aCopyThatIsMadeWhileTheNodeClosesIsRefusedAndLeavesNoThread() {
+        Leftovers leftovers = new Leftovers();
+        try (Synod synod = EmbeddedSynod.inMemory()) {
+            assertThatThrownBy(() -> synod.replicate("counter", Counter.class, new SaveHook(synod::close)))
+                    .isInstanceOf(RefusedException.class).hasMessageContaining("closed");
         }
         assertThat(leftovers.newThreads()).isEmpty();
     }
