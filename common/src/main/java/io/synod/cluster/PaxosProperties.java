@@ -98,9 +98,9 @@ public final class PaxosProperties {
             "How many learners must have stored an instance before acceptors trim (delete) it; by default a majority.");
     public static final Property<Integer> QUORUM_TRIM_MIN = declare(
             "paxos.quorum.trim-min", CLUSTER, Whole.ANY, null,
-            "How many learners must have stored an instance before it is [trimmed](operations.md#trimming) by a nearly"
-                    + " full acceptor, or after a change of members. It is at most `paxos.quorum.trim`. The default is"
-                    + " that property's value if it is set, and otherwise 1.");
+            "A smaller [trim quorum](operations.md#trimming) that applies when an acceptor is nearly full, and after a"
+                    + " change of members. It must not exceed `paxos.quorum.trim`. The default is 1, or the value of"
+                    + " `paxos.quorum.trim` if you have set that property.");
 
     public static final Property<String> BIND_ADDRESS = declare(
             "paxos.transport.bind-address", NETWORK_AND_SECURITY, new Text(), "127.0.0.1",
@@ -265,8 +265,8 @@ public final class PaxosProperties {
             "How many calls from other threads may wait for the node's event loop.");
     public static final Property<Integer> ACCEPTOR_CLIENTS_MAX = declare(
             "paxos.acceptor.clients-max", ADVANCED, new Whole(1, 1 << 16), "1024",
-            "How many clients may be registered to receive the acceptor's messages. The node has a [higher"
-                    + " limit](decisions/0006-what-goes-at-a-bound.md) for the clients that it knows.");
+            "How many clients may be registered to receive the acceptor's messages. A separate, [higher"
+                    + " limit](decisions/0006-what-goes-at-a-bound.md) bounds how many clients the node remembers.");
     public static final Property<Integer> VALUES_PER_INSTANCE_MAX = declare(
             "paxos.proposer.max-values-per-instance", ADVANCED, new Whole(1, ProtocolLimits.VALUES_MAX),
             "" + ProtocolLimits.VALUES_MAX,
@@ -284,9 +284,9 @@ public final class PaxosProperties {
                     + " full.");
     public static final Property<Duration> BATCH_INTERVAL_PER_CLIENT = declare(
             "paxos.proposer.batch-interval-per-client", ADVANCED, new Time(true), "200us",
-            "If more than 16 clients are busy, each further busy client adds this much to the time between two"
-                    + " batches that are not full. That time is at most 20 ms. With 0, a batch never waits for the"
-                    + " values of other clients. Each value makes its client count as busy for another 100 ms, up to"
+            "When many clients are busy, the leader waits between batches so that the batches can fill up. It waits"
+                    + " this long for each busy client beyond the first 16, and at most 20 ms in total. With 0, the"
+                    + " leader never waits. Each value makes its client count as busy for another 100 ms, up to"
                     + " a second.");
     public static final Property<Integer> QUEUED_ENTRIES_MAX = declare(
             "paxos.proposer.queued-entries-max", ADVANCED, new Whole(1, 1 << 24), "65536",
@@ -314,8 +314,8 @@ public final class PaxosProperties {
                     + " trims. A shorter time than `paxos.timing.learner-lease` is raised to that lease.");
     public static final Property<Boolean> CATCH_UP = declare(
             "paxos.learner.catch-up", ADVANCED, new Flag(), "true",
-            "Whether the learner fetches from other learners the instances that acceptors have trimmed. If false, the"
-                    + " learner stops at the first such instance that it lacks.");
+            "What the learner does when it needs an instance that acceptors have trimmed. If true, it fetches the"
+                    + " instance from another learner. If false, it stops.");
     public static final Property<Integer> MEMORY_INSTANCES = declare(
             "paxos.learner.memory-instances", ADVANCED, new Whole(2, 1 << 24), "262144",
             "How many of the newest instances the learner keeps in memory. It must be a power of two. With"

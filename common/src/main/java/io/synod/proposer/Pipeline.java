@@ -70,7 +70,8 @@ final class Pipeline {
 
     /**
      * Returns the current size limit, in bytes, for a batch with more than one value. The size is determined by the
-     * fastest link to an acceptor, so an acceptor that is down does not make batches smaller.
+     * fastest link to an acceptor, so an acceptor that is down does not make batches smaller. An acceptor on the
+     * leader's own node needs no link, so it allows the largest size.
      */
     int batchBytes() {
         int bytes = datagramShare;

@@ -88,7 +88,7 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns whether this membership lets an acceptor vote with the given store (rule M5). Normally the membership
+     * Returns whether this membership lets an acceptor vote with the given store (rule M6). Normally the membership
      * must list exactly that store. Membership 1 also accepts a store with a higher
      * {@linkplain StorageId#generation generation}. The reason is that earlier builds let an acceptor rejoin with a new
      * store, and did not record that store in a new membership.

@@ -89,7 +89,7 @@ public final class Locks implements AutoCloseable {
 
     /**
      * Acquires a lock as {@link #acquire} does, but waits no longer than {@code wait}. With a wait of zero, the call
-     * takes the lock only if it is free.
+     * takes the lock only if it is free, or if this process has seen the holder's lease run out.
      *
      * @return the lease, or null if the lock did not become free in time
      * @throws SynodException if the cluster did not answer
