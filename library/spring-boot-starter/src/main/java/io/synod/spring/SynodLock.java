@@ -27,7 +27,10 @@ public final class SynodLock implements DistributedLock {
     /** {@link #isStillHeld} may renew a lease early, during the last {@code 1 / SOON_PARTS} of its length. */
     private static final int SOON_PARTS = 10;
 
-    /** Without this limit, {@link #isStillHeld} would never return for a lease that is shorter than a round trip. */
+    /**
+     * How often one call may renew a lease. A lease counts from when its renewal was sent, so it may have run out by
+     * the time a late answer arrives. The call then renews the lease again.
+     */
     private static final int RENEWALS_MAX = 3;
 
     private final Locks locks;
@@ -186,21 +189,38 @@ public final class SynodLock implements DistributedLock {
         if (before.remaining().compareTo(wait.compareTo(soon) < 0 ? wait : soon) > 0 && before.isHeld()) {
             return true;
         }
-        if (!wait.equals(WITHOUT_END)) {
-            // Even a call with a wait of zero must allow time for the cluster to answer once.
-            return before.renew(timeToLive, wait.isPositive() ? wait : soon);
+        if (wait.equals(WITHOUT_END)) {
+            return renewUntilHeld(before, timeToLive);
         }
-        // A lease counts from when its renewal was sent, so a late answer can leave nothing of the lease.
+        // Even a call with a wait of zero must allow time for the cluster to answer once.
+        return renewWithin(wait.isPositive() ? wait : soon, before, timeToLive);
+    }
+
+    /** Renews a lease, and returns false if the lock was lost. */
+    private static boolean renewUntilHeld(Lease lease, Duration timeToLive) {
         for (int i = 0; i < RENEWALS_MAX; i++) {
-            if (!before.renew(timeToLive)) {
+            if (!lease.renew(timeToLive)) {
                 return false;
             }
-            if (before.isHeld()) {
+            if (lease.isHeld()) {
                 return true;
             }
         }
-        throw new SynodException("the lease of '" + before.key() + "', " + timeToLive.toMillis()
+        throw new SynodException("the lease of '" + lease.key() + "', " + timeToLive.toMillis()
                 + " ms, ran out before the cluster confirmed its renewal; use a longer lease");
+    }
+
+    /** Renews a lease, and returns false if the lock was lost or the cluster did not confirm the lease in time. */
+    private static boolean renewWithin(Duration wait, Lease lease, Duration timeToLive) throws InterruptedException {
+        long begun = System.nanoTime();
+        Duration left = wait;
+        for (int i = 0; i < RENEWALS_MAX && !left.isNegative(); i++) {
+            if (lease.renew(timeToLive, left)) {
+                return true;
+            }
+            left = wait.minusNanos(System.nanoTime() - begun);
+        }
+        return false;
     }
 
     /**
@@ -262,7 +282,7 @@ public final class SynodLock implements DistributedLock {
     }
 
     void renew(Duration timeToLive) {
-        if (!owned().renew(timeToLive)) {
+        if (!renewUntilHeld(owned(), timeToLive)) {
             throw new ConcurrentModificationException("the lock '" + key + "' was lost before it was renewed");
         }
     }

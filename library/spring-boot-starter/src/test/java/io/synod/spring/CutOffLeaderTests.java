@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 
 /** A process holds a lock, and then reaches nobody. */
@@ -87,24 +89,34 @@ class CutOffLeaderTests {
         third.stop();
     }
 
-    @Test
-    void lockingAgainHoldsTheLockEvenIfTheRenewalTookLongerThanTheLease() throws InterruptedException {
-        Duration timeToLive = Duration.ofSeconds(2);
-        SynodLock lock = here.obtain("a");
-        assertThat(lock.tryLock(SOON, timeToLive)).isTrue();
-        // This renewal makes the lease run out at once, so the next call must ask the cluster.
-        here.renewLock("a", Duration.ofMillis(1));
-        cluster.partition(Set.of(0));
-        CompletableFuture<Void> healed = CompletableFuture.runAsync(() -> cluster.partition(Set.of()),
-                CompletableFuture.delayedExecutor(timeToLive.toMillis(), TimeUnit.MILLISECONDS));
+    /** The calls with which a holder can have its lease renewed. */
+    enum Renewal {
+        LOCK, TRY_LOCK, RENEW_LOCK
+    }
 
-        lock.lock(timeToLive);
-        try {
-            healed.join();
-        } finally {
-            lock.unlock();
+    @ParameterizedTest
+    @EnumSource
+    void theLockIsHeldAfterARenewalThatTookLongerThanTheLease(Renewal renewal) throws InterruptedException {
+        Duration first = Duration.ofSeconds(1);
+        Duration second = Duration.ofSeconds(2);
+        SynodLock lock = here.obtain("a");
+        assertThat(lock.tryLock(SOON, first)).isTrue();
+        long endNanos = System.nanoTime() + first.toNanos();
+        cluster.partition(Set.of(0));
+        await("the first lease runs out").until(() -> System.nanoTime() - endNanos > 0);
+        CompletableFuture<Void> healed = CompletableFuture.runAsync(() -> cluster.partition(Set.of()),
+                CompletableFuture.delayedExecutor(second.toMillis(), TimeUnit.MILLISECONDS));
+
+        switch (renewal) {
+            case LOCK -> lock.lock(second);
+            case TRY_LOCK -> assertThat(lock.tryLock(SOON, second)).isTrue();
+            case RENEW_LOCK -> here.renewLock("a", second);
         }
 
+        healed.join();
+        if (renewal != Renewal.RENEW_LOCK) {
+            lock.unlock();
+        }
         assertThatNoException().as("the last unlock finds the lease still held").isThrownBy(lock::unlock);
     }
 
