@@ -285,8 +285,9 @@ public final class PaxosProperties {
     public static final Property<Duration> BATCH_INTERVAL_PER_CLIENT = declare(
             "paxos.proposer.batch-interval-per-client", ADVANCED, new Time(true), "200us",
             "When many clients are busy, the leader waits between batches so that the batches can fill up. It waits"
-                    + " this long for each busy client beyond the first 16, and at most 20 ms in total. With 0, the"
-                    + " leader never waits. Each value makes its client count as busy for another 100 ms, up to"
+                    + " this long for each busy client beyond the first 16, and at most 20 ms in total. A full"
+                    + " batch does not wait, and 0 turns the wait off."
+                    + " Each value makes its client count as busy for another 100 ms, up to"
                     + " a second.");
     public static final Property<Integer> QUEUED_ENTRIES_MAX = declare(
             "paxos.proposer.queued-entries-max", ADVANCED, new Whole(1, 1 << 24), "65536",

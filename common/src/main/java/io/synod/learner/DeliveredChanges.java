@@ -25,9 +25,10 @@ final class DeliveredChanges {
     }
 
     /**
-     * Applies the collected changes to the known memberships and returns the result. Each applied change is removed
-     * from the collection. A change is skipped if it was decided before the newest membership took effect. A skipped
-     * change is already known, is void (it never takes effect), or was taken over from a former log (rule M9).
+     * Applies the collected changes to the known memberships and returns the result. A change is skipped if it was
+     * decided before the newest membership took effect. That happens in three cases: the change is already known, it is
+     * void (never takes effect), or it comes from a former log (rule M9). Both applied and skipped changes leave the
+     * collection. The method stops at a gap in the membership numbers.
      */
     Memberships addTo(Memberships known) {
         Memberships all = known;

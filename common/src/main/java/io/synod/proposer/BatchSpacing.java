@@ -15,8 +15,8 @@ final class BatchSpacing {
     static final int CLIENTS_FREE = 16;
 
     /**
-     * The longest time between two batches. It stays below the 50 ms after which a client resends its values over a
-     * link.
+     * The upper limit on the wait between batches. A client that uses a link resends its values after 50 ms, so the
+     * wait must be shorter.
      */
     static final long INTERVAL_NANOS_MAX = 20_000_000;
 

@@ -69,9 +69,9 @@ final class VoteBundle {
     /**
      * Adds a vote that the peer is not waiting for.
      *
-     * @param hasShortLink whether the peer is reached over a link with a short round trip. If not, the bundle waits
-     *     only {@code LULL_NANOS_MIN} for its next vote. With a longer wait, a distant leader's pipeline would stall,
-     *     and a leader without a link would retransmit its accepts
+     * @param hasShortLink false if the link to the peer has a long round trip, or if there is no link. The bundle then
+     *     waits only {@code LULL_NANOS_MIN} for its next vote, because the peer may be the leader. With a longer wait,
+     *     a distant leader's pipeline would stall, and a leader without a link would retransmit its accepts
      */
     void add(Accepted vote, boolean hasShortLink, long nowNanos) {
         lullNanosMax = hasShortLink ? HELD_NANOS_MAX : LULL_NANOS_MIN;

@@ -29,8 +29,8 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * The longest time for which one turn may delay the next. Queries need no leader. Without this limit, they would
-     * still be held up by commands that are waiting for one.
+     * The longest time for which one turn may delay the next. Without this limit, commands that are waiting for a
+     * leader would hold up queries, which need no leader.
      */
     private static final long TURN_MILLIS_MAX = 10;
 

@@ -70,7 +70,7 @@ public enum RejectReason {
     NO_RIGHT,
     /** This node hosts no role that handles this type of message. */
     NO_RECEIVER,
-    /** A fragment's header is invalid, or its index or length does not fit the length of its message. */
+    /** A fragment has an invalid header, or cannot be part of a message of the stated length. */
     FRAGMENT,
     /** The fragment's message cannot be reassembled, because other incomplete messages take up too much room. */
     FRAGMENT_ROOM,

@@ -134,10 +134,9 @@ public record Membership(int number, int level, boolean replicas, Quorums quorum
     }
 
     /**
-     * Returns a copy with the proposers and learners of a node's own configuration. Forming a log fixes only the
-     * acceptors. So until the first change of members, each node uses the proposers and learners that it was configured
-     * with. The method changes only membership 1 of a cluster without replicas, and returns any other membership
-     * unchanged.
+     * For membership 1 of a cluster without replicas, returns a copy with the proposers and learners of {@code own}.
+     * Otherwise returns this membership. When a log is formed, only its acceptors are agreed on. So until the first
+     * change of members, each node uses the proposers and learners that it was configured with.
      */
     public Membership withOwn(ClusterLayout own) {
         if (number != 1 || replicas || own.replicas()) {
