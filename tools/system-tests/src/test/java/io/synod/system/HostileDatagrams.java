@@ -91,17 +91,20 @@ final class HostileDatagrams {
     /**
      * Sends datagrams to ports of this host in turn, as fast as the system takes them, until it is to end.
      *
+     * @param ports at least one port; if the list is thread-safe, ports may be added during the flood
      * @return how many came back
      */
     int flood(BooleanSupplier isOver, List<Integer> ports) {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         try (DatagramChannel channel = DatagramChannel.open()) {
             channel.bind(new InetSocketAddress(loopback, 0)).configureBlocking(false);
-            List<InetSocketAddress> targets =
-                    ports.stream().map(port -> new InetSocketAddress(loopback, port)).toList();
+            List<InetSocketAddress> targets = List.of();
             ByteBuffer answer = ByteBuffer.allocate(ANSWER_BYTES_MAX);
             int answers = 0;
             for (int i = 0; !isOver.getAsBoolean(); i++) {
+                if (targets.size() < ports.size()) {
+                    targets = ports.stream().map(port -> new InetSocketAddress(loopback, port)).toList();
+                }
                 channel.send(ByteBuffer.wrap(next()), targets.get(i % targets.size()));
                 if (i % BURST == 0 && channel.receive(answer.clear()) != null) {
                     answers++;

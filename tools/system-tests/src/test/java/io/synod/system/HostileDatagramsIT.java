@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,13 +135,13 @@ class HostileDatagramsIT {
 
                 HostileDatagrams hostile = new HostileDatagrams(SEED, good, EnumSet.allOf(Kind.class));
                 AtomicBoolean strangerHeard = new AtomicBoolean();
-                long beganNanos = System.nanoTime();
+                AtomicLong beganNanos = new AtomicLong(System.nanoTime());
+                List<Integer> ports = new CopyOnWriteArrayList<>(List.of(cluster.udpPort(SERVICES.getFirst())));
                 CompletableFuture<Integer> flood = CompletableFuture.supplyAsync(() -> hostile.flood(
-                        () -> System.nanoTime() - beganNanos >= FLOOD.toNanos() * (strangerHeard.get() ? 1 : 4),
-                        SERVICES.stream().map(cluster::udpPort).toList()));
-                // The client-service has nothing to do, so nobody speaks to it.
-                Await.until("services keep known sources apart", SOON, () -> SERVICES.stream()
-                        .allMatch(service -> service.equals("client-0") || sourceSockets(cluster, service) > 0));
+                        () -> System.nanoTime() - beganNanos.get() >= FLOOD.toNanos() * (strangerHeard.get() ? 1 : 4),
+                        ports));
+                widenToAllServices(ports, cluster, hostile);
+                beganNanos.set(System.nanoTime());
                 // A client whose port is new to all. Where the flood takes most of the processors, that lasts tens of seconds.
                 cluster.synod().run("submit", "--deadline", "100s", "stranger").requireOk();
                 assertThat(flood.isDone()).as("the flood is over").isFalse();
@@ -171,6 +174,26 @@ class HostileDatagramsIT {
                 assertThat(cluster.exceptionsLogged()).isEmpty();
             }
         }
+    }
+
+    /**
+     * Adds one service after another to a flood, until all keep their known sources apart. A service does so only above 5,000
+     * refused datagrams a second, and until then it reads every datagram. If all services read at once, they can leave the sender
+     * too little processor time to reach that rate.
+     */
+    private static void widenToAllServices(List<Integer> ports, ProcessCluster cluster, HostileDatagrams hostile) {
+        // The client-service has nothing to do, so it has no known source.
+        Predicate<String> isApart = service -> service.equals("client-0") || sourceSockets(cluster, service) > 0;
+        Await.until("services keep known sources apart", SOON, () -> {
+            if (ports.size() == SERVICES.size()) {
+                return SERVICES.stream().allMatch(isApart);
+            }
+            if (isApart.test(SERVICES.get(ports.size() - 1))) {
+                ports.add(cluster.udpPort(SERVICES.get(ports.size())));
+            }
+            return false;
+        }, () -> "except " + SERVICES.stream().filter(isApart.negate()).toList() + ", after about " + hostile.sent()
+                + " datagrams");
     }
 
     /** Acceptor 2 started anew, so that it speaks through relays, which keep what it says. */
