@@ -13,12 +13,17 @@ import org.rocksdb.RocksDB;
  * it flushes, and after each opening it has no file to reuse until it has flushed twice. Small commits take very long
  * to fill two memtables, and meanwhile each sync would also have to write the new size of a growing file.
  *
+ * <p>When RocksDB leaves a log file, it cuts the file to the length that it has just used. So the engine stays with a
+ * reused file until that file grows. Otherwise a light load would leave only short files for a heavier load.
+ *
  * <p>The committing thread uses it.
  */
 final class LogRotation {
 
-    /** The number of small commits in one log file. Their syncs save far more time than the flush takes. */
+    /** The fewest commits between two early flushes. Their syncs save far more time than the flush takes. */
     static final int COMMITS = 4_096;
+    /** The size of the commits and the growth of the log are checked once in this many commits. */
+    static final int COMMITS_PER_CHECK = 256;
     /** Commits above this average size soon fill a memtable, and an early flush would write their bytes twice. */
     static final int COMMIT_BYTES_MAX = 2 << 10;
     /** An early flush leaves small sorted files, which stay open until they are trimmed or compacted. */
@@ -28,26 +33,34 @@ final class LogRotation {
     /** The number of files that the process must be able to open, for the flush and a compaction that may follow. */
     private static final int SPARE_DESCRIPTORS = 32;
 
+    private final BooleanSupplier hasGrown;
     private final BooleanSupplier isHarmless;
-    private int commits;
-    private long bytes;
+    private long commits;
+    private long bytesSinceCheck;
 
-    /** @param isHarmless says whether the engine can afford a flush now */
-    LogRotation(BooleanSupplier isHarmless) {
+    /**
+     * @param hasGrown says whether the log file has grown since the previous call
+     * @param isHarmless says whether the engine can afford a flush now
+     */
+    LogRotation(BooleanSupplier hasGrown, BooleanSupplier isHarmless) {
+        this.hasGrown = hasGrown;
         this.isHarmless = isHarmless;
     }
 
     /** Counts a commit, and returns whether the engine should start the next log file now. */
     boolean isDueAfter(long commitBytes) {
         commits++;
-        bytes += commitBytes;
-        if (commits < COMMITS) {
+        bytesSinceCheck += commitBytes;
+        if (commits % COMMITS_PER_CHECK != 0) {
             return false;
         }
-        boolean wereSmall = bytes <= (long) COMMITS * COMMIT_BYTES_MAX;
+        boolean wereSmall = bytesSinceCheck <= (long) COMMITS_PER_CHECK * COMMIT_BYTES_MAX;
+        bytesSinceCheck = 0;
+        if (!hasGrown.getAsBoolean() || !wereSmall || commits < COMMITS) {
+            return false;
+        }
         commits = 0;
-        bytes = 0;
-        return wereSmall && isHarmless.getAsBoolean();
+        return isHarmless.getAsBoolean();
     }
 
     /** Returns whether the engine can afford a flush that only serves speed. A flush that fails stops the engine. */

@@ -124,8 +124,9 @@ public final class RocksEngine implements AutoCloseable {
             closeOptions();
             throw e;
         }
-        rotation =
-                options.recycleLogFileNum() > 0 ? new LogRotation(() -> LogRotation.isHarmless(db, directory)) : null;
+        rotation = options.recycleLogFileNum() > 0
+                ? new LogRotation(new LogGrowth(directory)::hasGrown, () -> LogRotation.isHarmless(db, directory))
+                : null;
     }
 
     private static byte[] name(String name) {

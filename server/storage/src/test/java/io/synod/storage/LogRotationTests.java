@@ -30,16 +30,33 @@ class LogRotationTests {
 
     @Test
     void onlySmallCommitsRotateTheLog() {
-        LogRotation rotation = new LogRotation(() -> true);
+        LogRotation rotation = new LogRotation(() -> true, () -> true);
 
         assertThat(commitsThatRotate(rotation, LogRotation.COMMIT_BYTES_MAX + 1)).isEmpty();
-        assertThat(commitsThatRotate(rotation, LogRotation.COMMIT_BYTES_MAX)).containsExactly(LogRotation.COMMITS,
-                2 * LogRotation.COMMITS);
+        assertThat(commitsThatRotate(rotation, LogRotation.COMMIT_BYTES_MAX))
+                .containsExactly(LogRotation.COMMITS_PER_CHECK, LogRotation.COMMITS_PER_CHECK + LogRotation.COMMITS);
+    }
+
+    @Test
+    void onlyTheGrowthOfThePresentLogFileCounts(@TempDir Path directory) throws IOException {
+        Path log = Files.write(directory.resolve("000004.log"), new byte[10]);
+        LogGrowth growth = new LogGrowth(directory);
+        assertThat(growth.hasGrown()).as("at the first look").isFalse();
+
+        Files.write(log, new byte[20]);
+        assertThat(growth.hasGrown()).isTrue();
+
+        Files.write(directory.resolve("000005.sst"), new byte[10]);
+        assertThat(growth.hasGrown()).as("beside a new sorted file").isFalse();
+
+        Files.move(Files.write(log, new byte[30]), directory.resolve("000006.log"));
+        assertThat(growth.hasGrown()).as("after the file was reused").isFalse();
+        assertThat(new LogGrowth(directory.resolve("missing")).hasGrown()).isFalse();
     }
 
     @Test
     void aHarmfulFlushIsLeftOut() {
-        assertThat(commitsThatRotate(new LogRotation(() -> false), 100)).isEmpty();
+        assertThat(commitsThatRotate(new LogRotation(() -> true, () -> false), 100)).isEmpty();
     }
 
     @ParameterizedTest
@@ -70,10 +87,10 @@ class LogRotationTests {
         RocksEngine.make(directory, IDENTITY, FAMILY);
         try (RocksEngine engine = RocksEngine.open(directory, IDENTITY, RocksEngine.Sizes.USUAL, FAMILY)) {
             commit(engine, LogRotation.COMMITS, 200);
-            for (int valueBytes : new int[] {100, 10}) {
+            for (int valueBytes : new int[] {170, 140}) {
                 // Pausing waits for the previous flush, and keeps the next flush from changing files during a copy.
                 engine.db().pauseBackgroundWork();
-                commit(engine, LogRotation.COMMITS - (int) (committed % LogRotation.COMMITS), valueBytes);
+                commitUntilTheNextLog(engine, directory, valueBytes);
                 long size = Files.size(newestLog(directory));
                 assertThatACopyHasAllCommits(directory);
 
@@ -86,8 +103,37 @@ class LogRotationTests {
         }
     }
 
+    @Test
+    void aLightLoadDoesNotShortenTheFilesThatAHeavierLoadReuses(@TempDir Path root)
+            throws IOException, RocksDBException {
+        Path directory = root.resolve("engine");
+        RocksEngine.make(directory, IDENTITY, FAMILY);
+        try (RocksEngine engine = RocksEngine.open(directory, IDENTITY, RocksEngine.Sizes.USUAL, FAMILY)) {
+            for (int valueBytes : new int[] {1_000, 1_000, 10, 10}) {
+                commit(engine, LogRotation.COMMITS, valueBytes);
+                // Pausing waits for a flush that has begun.
+                engine.db().pauseBackgroundWork();
+                engine.db().continueBackgroundWork();
+            }
+            long size = Files.size(newestLog(directory));
+
+            commit(engine, LogRotation.COMMITS / 4, 1_000);
+
+            assertThat(newestLog(directory)).hasSize(size);
+        }
+    }
+
     private static IntStream commitsThatRotate(LogRotation rotation, int commitBytes) {
         return IntStream.rangeClosed(1, 2 * LogRotation.COMMITS).filter(commit -> rotation.isDueAfter(commitBytes));
+    }
+
+    private void commitUntilTheNextLog(RocksEngine engine, Path directory, int valueBytes)
+            throws IOException, RocksDBException {
+        Path log = newestLog(directory);
+        for (int i = 0; i < 2 * LogRotation.COMMITS && newestLog(directory).equals(log); i++) {
+            commit(engine, 1, valueBytes);
+        }
+        assertThat(newestLog(directory)).isNotEqualTo(log);
     }
 
     private void commit(RocksEngine engine, int commits, int valueBytes) throws RocksDBException {
