@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * share an instance of the log. Without turns, each command would be sent by itself, and queries would always wait for
  * the commands of other threads.
  *
+ * <p>Gathering the calls of a turn costs thread switches. So while all calls come from one thread, the batcher does not
+ * wait for further callers.
+ *
  * <p>A call that arrives during a turn waits for a later turn. So a query is always served by a question that was asked
  * after the query began. Thread-safe.
  */
@@ -34,11 +37,16 @@ public final class CallBatcher<V> {
      */
     private static final long TURN_MILLIS_MAX = 10;
 
+    /** A thread counts as the only caller once it has made this many calls in a row. */
+    static final int LONE_CALLS = 8;
+
     /** One batch of calls. The future completes when the next batch (turn) may begin. */
     private static final class Turn extends CompletableFuture<Void> {
         /** How many calls of this turn have no outcome yet; 0 in a turn that only gathers arriving calls. */
         private final AtomicInteger calls;
         private final boolean isGathering;
+        /** Whether the thread that began this turn has handed over all its calls. */
+        private volatile boolean isSent;
 
         Turn(int calls) {
             this.calls = new AtomicInteger(calls);
@@ -49,10 +57,15 @@ public final class CallBatcher<V> {
     private final Supplier<CompletableFuture<V>> question;
     private final Runnable flush;
     private final Timeouts timeouts;
+    /** Whether a thread waits for the outcome of its {@link #call} before it calls again. */
+    private final boolean callersWait;
     private List<Command> commands = new ArrayList<>();
     private @Nullable CompletableFuture<V> answer;
     private @Nullable Turn current;
     private boolean asked;
+    private long lastCallerId;
+    private int callsInARow;
+    private volatile boolean hasLoneCaller;
 
     /**
      * @param question sends the one request that serves all waiting queries; it must not block
@@ -63,18 +76,25 @@ public final class CallBatcher<V> {
     }
 
     CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush, long turnMillisMax) {
+        this(question, flush, turnMillisMax, true);
+    }
+
+    private CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush, long turnMillisMax,
+            boolean callersWait) {
+        this.callersWait = callersWait;
         this.flush = flush;
         this.question = question;
         this.timeouts = new Timeouts(TimeUnit.MILLISECONDS.toNanos(turnMillisMax));
     }
 
     /**
-     * Creates a batcher that batches only commands, and no queries.
+     * Creates a batcher that batches only commands, and no queries. One thread may call on behalf of many callers, so
+     * this batcher gathers calls even if they all come from that thread.
      *
      * @param turnMillisMax the longest time, in milliseconds, for which an unfinished turn delays the next turn
      */
     public static CallBatcher<Void> ofCommands(Runnable flush, long turnMillisMax) {
-        return new CallBatcher<>(() -> CompletableFuture.completedFuture(null), flush, turnMillisMax);
+        return new CallBatcher<>(() -> CompletableFuture.completedFuture(null), flush, turnMillisMax, false);
     }
 
     /**
@@ -85,6 +105,7 @@ public final class CallBatcher<V> {
         CompletableFuture<V> own;
         Turn gathering;
         synchronized (this) {
+            noteCaller(true);
             own = answer;
             if (own == null) {
                 own = new CompletableFuture<>();
@@ -98,7 +119,7 @@ public final class CallBatcher<V> {
 
     /** Submits a command in the next turn, either on this thread now or on another thread later. */
     public void call(Command command) {
-        begin(add(command));
+        begin(add(command, callersWait));
     }
 
     /**
@@ -106,15 +127,24 @@ public final class CallBatcher<V> {
      * same turn.
      */
     public void callSoon(Command command) {
-        Turn gathering = add(command);
+        Turn gathering = add(command, false);
         if (gathering != null) {
             Thread.startVirtualThread(() -> begin(gathering));
         }
     }
 
-    private synchronized @Nullable Turn add(Command command) {
+    private synchronized @Nullable Turn add(Command command, boolean waits) {
+        noteCaller(waits);
         commands.add(command);
         return gather();
+    }
+
+    /** A caller that does not wait for its outcome never counts as alone, since its own next calls can share a turn. */
+    private void noteCaller(boolean waits) {
+        long id = Thread.currentThread().threadId();
+        callsInARow = waits && id == lastCallerId ? Math.min(callsInARow + 1, LONE_CALLS) : 1;
+        lastCallerId = id;
+        hasLoneCaller = callsInARow == LONE_CALLS;
     }
 
     /**
@@ -129,14 +159,16 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * Ends the gathering turn, if one is given, and sends the accumulated calls. The thread yields first, so that the
-     * callers who just got their outcomes can add their next calls. If several threads yield here, the first to resume
-     * ends the turn.
+     * Ends the gathering turn, if one is given, and sends the accumulated calls. If there are other callers, the thread
+     * yields first, so that the callers who just got their outcomes can add their next calls. If several threads yield
+     * here, the first to resume ends the turn.
      */
     @SuppressWarnings("ThreadPriorityCheck") // the yield only affects how many calls share a turn
     private void begin(@Nullable Turn gathering) {
         if (gathering != null) {
-            Thread.yield();
+            if (!hasLoneCaller) {
+                Thread.yield();
+            }
             next(gathering);
         }
     }
@@ -172,6 +204,7 @@ public final class CallBatcher<V> {
             }
         } finally {
             var unused = timeouts.limit(turn).whenComplete((none, late) -> next(turn));
+            turn.isSent = true;
         }
     }
 
@@ -196,7 +229,9 @@ public final class CallBatcher<V> {
         if (turn.calls.decrementAndGet() > 0) {
             return;
         }
-        if (isAnyWaiting()) {
+        // A turn that ends while it is being sent must not begin the next turn on the same stack. Calls that keep failing
+        // at once would overflow that stack.
+        if (!(hasLoneCaller && turn.isSent) && isAnyWaiting()) {
             // Give the callers who just got their outcomes time to join the next turn. To do so, end this turn on a new
             // thread, which is scheduled after those callers.
             Thread.startVirtualThread(() -> turn.complete(null));

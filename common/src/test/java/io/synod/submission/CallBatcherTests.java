@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -90,6 +92,64 @@ class CallBatcherTests {
         }
         for (int i = 0; i <= 1_000; i++) {
             assertThat(order.take()).isEqualTo(i);
+        }
+    }
+
+    @Test
+    void aLoneCallersNextCommandLeavesWithoutAThreadSwitchUntilAnotherThreadCalls() throws Exception {
+        BlockingQueue<Thread> senders = new LinkedBlockingQueue<>();
+        CallBatcher.Command noted = ended -> {
+            senders.add(Thread.currentThread());
+            submitted.add(ended);
+        };
+        callAlone(turns);
+        turns.call(submitted::add);
+
+        turns.call(noted);
+        submitted.take().run();
+        assertThat(senders.take()).isSameAs(Thread.currentThread());
+
+        Thread.ofPlatform().start(() -> turns.call(noted)).join();
+        submitted.take().run();
+        assertThat(senders.take()).isNotSameAs(Thread.currentThread());
+    }
+
+    @Test
+    void aThreadThatCallsForManyIsNoLoneCaller() throws Exception {
+        CallBatcher<Void> requests = CallBatcher.ofCommands(() -> {}, 60_000);
+        CompletableFuture<Thread> sender = new CompletableFuture<>();
+        callAlone(requests);
+        requests.call(submitted::add);
+
+        requests.call(_ -> sender.complete(Thread.currentThread()));
+        submitted.take().run();
+
+        assertThat(sender.get()).isNotSameAs(Thread.currentThread());
+    }
+
+    @Test
+    void aLoneCallersCommandsThatEndAtOnceDoNotOverflowTheStack() throws Exception {
+        CountDownLatch left = new CountDownLatch(20_000);
+        callAlone(turns);
+
+        callAgainBeforeTheEnd(left);
+
+        assertThat(left.await(20, TimeUnit.SECONDS)).isTrue();
+    }
+
+    private void callAgainBeforeTheEnd(CountDownLatch left) {
+        turns.call(ended -> {
+            left.countDown();
+            if (left.getCount() > 0) {
+                callAgainBeforeTheEnd(left);
+            }
+            ended.run();
+        });
+    }
+
+    private static void callAlone(CallBatcher<?> batcher) {
+        for (int i = 0; i < CallBatcher.LONE_CALLS; i++) {
+            batcher.call(Runnable::run);
         }
     }
 
