@@ -52,6 +52,11 @@ public final class EventLoop implements Runnable, CommitReports {
      * datagrams. When datagrams arrive that fast, sleeping would save little, and the receive buffer might overflow.
      */
     private static final int REST_DATAGRAMS_MAX = 16;
+    /**
+     * After a round with at most this many datagrams, the socket is probably empty, so the loop waits before it reads.
+     * After a busier round it reads at once. Either way, a right guess saves a system call.
+     */
+    private static final int QUIET_DATAGRAMS_MAX = 4;
     /** An idle loop runs a round at least this often, so that the time of its last round shows whether it is alive. */
     private static final long WAIT_NANOS_MAX = 1_000_000_000L;
 
@@ -83,9 +88,10 @@ public final class EventLoop implements Runnable, CommitReports {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private volatile long lastRoundNanos;
     private final AtomicLong rounds = new AtomicLong();
-    /** The time of the current round. Only the thread that drives the node uses this field and the next three. */
+    /** The time of the current round. Only the thread that drives the node uses this field and the next four. */
     private long roundNanos;
     private int received;
+    private boolean expectsNothing;
     private boolean hasReceived;
 
     private boolean hasSubstitute;
@@ -214,18 +220,20 @@ public final class EventLoop implements Runnable, CommitReports {
                 return false;
             }
         }
-        rest();
+        if (!rest() && expectsNothing) {
+            expectsNothing = false;
+            await();
+            return true;
+        }
         roundNanos = nanoClock.getAsLong();
         hasReceived = false;
         received = transport.receive(handler);
         boolean reported = takeReport();
         int tasks = runTasks();
+        expectsNothing = received <= QUIET_DATAGRAMS_MAX;
         if (received > 0 || tasks > 0 || reported || roundNanos - node.nextDeadlineNanos() >= 0) {
             return endRound();
         }
-        // Wait only after finding the socket empty. Otherwise the wait would delay datagrams that arrived during the
-        // last round.
-        await();
         return true;
     }
 
@@ -292,17 +300,21 @@ public final class EventLoop implements Runnable, CommitReports {
 
     /**
      * Sleeps briefly while the next fragments of a long message accumulate in the socket, so that the next round can
-     * read several fragments at once.
+     * read several fragments at once. Returns whether it slept.
      */
-    private void rest() {
+    private boolean rest() {
         long nanos = node.takeRestNanos();
         if (nanos > 0 && received <= REST_DATAGRAMS_MAX && mailboxTasks.get() == 0 && report.get() == null
                 && node.nextDeadlineNanos() > nanoClock.getAsLong() + nanos) {
             LockSupport.parkNanos(nanos);
+            return true;
         }
+        return false;
     }
 
     private void await() throws IOException {
+        roundNanos = nanoClock.getAsLong();
+        lastRoundNanos = roundNanos;
         lastRoundNanos = roundNanos;
         long deadlineNanos = node.nextDeadlineNanos();
         long nanos = deadlineNanos == Long.MAX_VALUE ? WAIT_NANOS_MAX
@@ -310,7 +322,7 @@ public final class EventLoop implements Runnable, CommitReports {
         // Set the flag before checking for work. A thread that adds a task or a report after the check then sees the
         // flag, and wakes the loop.
         waiting = true;
-        if (mailboxTasks.get() == 0 && report.get() == null && !stopRequested) {
+        if (nanos > 0 && mailboxTasks.get() == 0 && report.get() == null && !stopRequested) {
             transport.await(nanos);
         }
         waiting = false;

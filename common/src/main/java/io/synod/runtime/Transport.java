@@ -21,7 +21,10 @@ public interface Transport extends DatagramSink, AutoCloseable {
     /** Sends everything that {@link #send} was given since the last flush. */
     void flush() throws IOException;
 
-    /** Waits until a datagram arrives, {@link #wakeup} is called, or the time has passed; may return early. */
+    /**
+     * Waits until a datagram arrives, {@link #wakeup} is called, or the time has passed; may return early. It returns
+     * at once if a datagram is already there.
+     */
     void await(long nanosMax) throws IOException;
 
     /**

@@ -26,6 +26,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EventLoopTests {
 
@@ -135,6 +137,29 @@ class EventLoopTests {
         assertThat(loop.awaitEnd(PATIENCE_NANOS)).isTrue();
         assertThat(said).containsExactly("start", "stop");
         assertThatThrownBy(() -> loop.start("test-loop")).hasMessage("a loop runs once; this one is STOPPED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "100, 2"})
+    void theLoopReadsAgainBeforeItWaitsOnlyAfterABusyRound(int datagrams, int reads) throws Exception {
+        network.arrived.set(datagrams);
+
+        loop.start("test-loop");
+
+        assertThat(network.readsBeforeFirstWait.get(PATIENCE_NANOS, TimeUnit.NANOSECONDS)).isEqualTo(reads);
+    }
+
+    @Test
+    void anIdleLoopShowsThatItIsAlive() throws Exception {
+        stoppedNanos = 1;
+        loop.start("test-loop");
+        assertThat(network.readsBeforeFirstWait.get(PATIENCE_NANOS, TimeUnit.NANOSECONDS)).isOne();
+
+        stoppedNanos = PATIENCE_NANOS;
+        network.wakeup();
+
+        assertThat(network.secondWait.await(PATIENCE_NANOS, TimeUnit.NANOSECONDS)).isTrue();
+        assertThat(loop.sinceLastRoundNanos()).isZero();
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.synod.protocol.NodeId;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +15,12 @@ import org.jspecify.annotations.Nullable;
 final class NoNetwork implements Transport {
     private final Semaphore wakeups = new Semaphore(0);
     final AtomicInteger waits = new AtomicInteger();
+    private final AtomicInteger reads = new AtomicInteger();
+    final CompletableFuture<Integer> readsBeforeFirstWait = new CompletableFuture<>();
+    /** How many datagrams the next read claims to have found. */
+    final AtomicInteger arrived = new AtomicInteger();
     final AtomicInteger flushes = new AtomicInteger();
+    final CountDownLatch secondWait = new CountDownLatch(2);
     final CountDownLatch closed = new CountDownLatch(1);
     volatile @Nullable RuntimeException onReceive;
 
@@ -27,7 +33,8 @@ final class NoNetwork implements Transport {
         if (e != null) {
             throw e;
         }
-        return 0;
+        reads.incrementAndGet();
+        return arrived.getAndSet(0);
     }
 
     @Override
@@ -41,6 +48,8 @@ final class NoNetwork implements Transport {
     @Override
     public void await(long nanosMax) throws IOException {
         waits.incrementAndGet();
+        readsBeforeFirstWait.complete(reads.get());
+        secondWait.countDown();
         try {
             if (wakeups.tryAcquire(nanosMax, TimeUnit.NANOSECONDS)) {
                 wakeups.drainPermits();
