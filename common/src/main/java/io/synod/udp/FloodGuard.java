@@ -216,7 +216,10 @@ final class FloodGuard {
     /** Shortens a wait so that it ends when the node may again read datagrams from unknown sources. */
     long waitNanos(long nanosMax) {
         long nowNanos = nanoClock.getAsLong();
-        return control.isLimited(nowNanos) ? Math.min(nanosMax, control.nextReadNanos() - nowNanos) : nanosMax;
+        boolean limited = control.isLimited(nowNanos);
+        // The flood may have ended since the last read, and unknown sources must then end the wait again.
+        listen(limited);
+        return limited ? Math.min(nanosMax, control.nextReadNanos() - nowNanos) : nanosMax;
     }
 
     /** Turns the guard off for a while, because the operating system cannot give a source its own socket. */

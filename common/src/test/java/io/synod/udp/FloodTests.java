@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -114,6 +115,21 @@ class FloodTests {
         assertThat(endpoint.kernelDrops().orElse(0)).isEqualTo(drops);
         send(member, 50);
         awaitActedOn(member, 101);
+    }
+
+    @Test
+    @Timeout(10)
+    void anUnknownSourceEndsTheFirstWaitAfterAFlood() throws IOException {
+        flood();
+        limit();
+        now += FloodControl.QUIET_NANOS + 1;
+        round();
+        DatagramChannel unknown = sender();
+        send(unknown, 1);
+
+        endpoint.await(TimeUnit.HOURS.toNanos(1));
+
+        awaitActedOn(unknown, 1);
     }
 
     @Test
