@@ -1,7 +1,9 @@
 package io.synod.internal.replicate;
 
 import io.synod.protocol.LogId;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -35,11 +37,21 @@ final class CopyProgress {
             return;
         }
         applied = instance;
-        synchronized (this) {
-            while (!waiting.isEmpty() && waiting.element().instance() <= instance) {
-                waiting.remove().reached().complete(instance);
-            }
+        for (Waiting query : takeThrough(instance)) {
+            query.reached().complete(instance);
         }
+    }
+
+    /**
+     * Removes the queries that wait for this instance or an earlier one. The caller completes them outside the lock,
+     * because the end of a query may begin the next call on the same thread.
+     */
+    private synchronized List<Waiting> takeThrough(long instance) {
+        List<Waiting> taken = new ArrayList<>();
+        while (!waiting.isEmpty() && waiting.element().instance() <= instance) {
+            taken.add(waiting.remove());
+        }
+        return taken;
     }
 
     /** Returns a future that is completed when the copy has reached the instance. Its value is the instance that the copy has then. */
@@ -65,14 +77,15 @@ final class CopyProgress {
     }
 
     /** Says that the copy has stopped, and fails all who wait for it. */
-    synchronized void fail(RuntimeException why) {
-        failure = why;
+    void fail(RuntimeException why) {
+        synchronized (this) {
+            failure = why;
+        }
         failWaiting(why);
     }
 
     /** Fails those who wait for the copy now. */
-    synchronized void failWaiting(RuntimeException why) {
-        waiting.forEach(one -> one.reached().completeExceptionally(why));
-        waiting.clear();
+    void failWaiting(RuntimeException why) {
+        takeThrough(Long.MAX_VALUE).forEach(query -> query.reached().completeExceptionally(why));
     }
 }
