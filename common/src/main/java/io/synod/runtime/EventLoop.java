@@ -211,7 +211,7 @@ public final class EventLoop implements Runnable, CommitReports {
         refuseMailbox();
     }
 
-    /** Runs one round, and returns whether this thread still drives the node. */
+    /** Runs one round or waits for work, and returns whether this thread still drives the node. */
     private boolean round() throws IOException {
         for (SideTask task = sideTasks.take(); task != null; task = sideTasks.take()) {
             leave();
@@ -314,7 +314,6 @@ public final class EventLoop implements Runnable, CommitReports {
 
     private void await() throws IOException {
         roundNanos = nanoClock.getAsLong();
-        lastRoundNanos = roundNanos;
         lastRoundNanos = roundNanos;
         long deadlineNanos = node.nextDeadlineNanos();
         long nanos = deadlineNanos == Long.MAX_VALUE ? WAIT_NANOS_MAX

@@ -23,7 +23,7 @@ public interface Transport extends DatagramSink, AutoCloseable {
 
     /**
      * Waits until a datagram arrives, {@link #wakeup} is called, or the time has passed; may return early. It returns
-     * at once if a datagram is already there.
+     * at once if {@link #receive} would already find a datagram.
      */
     void await(long nanosMax) throws IOException;
 

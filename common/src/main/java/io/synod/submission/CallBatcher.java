@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * share an instance of the log. Without turns, each command would be sent by itself, and queries would always wait for
  * the commands of other threads.
  *
- * <p>Gathering the calls of a turn costs thread switches. So while all calls come from one thread, the batcher does not
- * wait for further callers.
+ * <p>Gathering the calls of a turn costs thread switches. So while only one thread calls {@link #ask} and
+ * {@link #call}, the batcher does not wait for further callers. A batcher {@linkplain #ofCommands of commands} always
+ * gathers.
  *
  * <p>A call that arrives during a turn waits for a later turn. So a query is always served by a question that was asked
  * after the query began. Thread-safe.
@@ -139,10 +140,10 @@ public final class CallBatcher<V> {
         return gather();
     }
 
-    /** A caller that does not wait for its outcome never counts as alone, since its own next calls can share a turn. */
-    private void noteCaller(boolean waits) {
+    /** @param mayBeAlone false if the thread is expected to add further calls, which can share the turn */
+    private void noteCaller(boolean mayBeAlone) {
         long id = Thread.currentThread().threadId();
-        callsInARow = waits && id == lastCallerId ? Math.min(callsInARow + 1, LONE_CALLS) : 1;
+        callsInARow = mayBeAlone && id == lastCallerId ? Math.min(callsInARow + 1, LONE_CALLS) : 1;
         lastCallerId = id;
         hasLoneCaller = callsInARow == LONE_CALLS;
     }
@@ -229,8 +230,8 @@ public final class CallBatcher<V> {
         if (turn.calls.decrementAndGet() > 0) {
             return;
         }
-        // A turn that ends while it is being sent must not begin the next turn on the same stack. Calls that keep failing
-        // at once would overflow that stack.
+        // A turn that ends while it is being sent must not begin the next turn on the same stack. Calls that keep
+        // failing at once would overflow that stack.
         if (!(hasLoneCaller && turn.isSent) && isAnyWaiting()) {
             // Give the callers who just got their outcomes time to join the next turn. To do so, end this turn on a new
             // thread, which is scheduled after those callers.

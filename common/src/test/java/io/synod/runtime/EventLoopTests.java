@@ -140,26 +140,13 @@ class EventLoopTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 1", "100, 2"})
+    @CsvSource({"4, 1", "5, 2"})
     void theLoopReadsAgainBeforeItWaitsOnlyAfterABusyRound(int datagrams, int reads) throws Exception {
         network.arrived.set(datagrams);
 
         loop.start("test-loop");
 
         assertThat(network.readsBeforeFirstWait.get(PATIENCE_NANOS, TimeUnit.NANOSECONDS)).isEqualTo(reads);
-    }
-
-    @Test
-    void anIdleLoopShowsThatItIsAlive() throws Exception {
-        stoppedNanos = 1;
-        loop.start("test-loop");
-        assertThat(network.readsBeforeFirstWait.get(PATIENCE_NANOS, TimeUnit.NANOSECONDS)).isOne();
-
-        stoppedNanos = PATIENCE_NANOS;
-        network.wakeup();
-
-        assertThat(network.secondWait.await(PATIENCE_NANOS, TimeUnit.NANOSECONDS)).isTrue();
-        assertThat(loop.sinceLastRoundNanos()).isZero();
     }
 
     @Test

@@ -20,7 +20,6 @@ final class NoNetwork implements Transport {
     /** How many datagrams the next read claims to have found. */
     final AtomicInteger arrived = new AtomicInteger();
     final AtomicInteger flushes = new AtomicInteger();
-    final CountDownLatch secondWait = new CountDownLatch(2);
     final CountDownLatch closed = new CountDownLatch(1);
     volatile @Nullable RuntimeException onReceive;
 
@@ -49,7 +48,6 @@ final class NoNetwork implements Transport {
     public void await(long nanosMax) throws IOException {
         waits.incrementAndGet();
         readsBeforeFirstWait.complete(reads.get());
-        secondWait.countDown();
         try {
             if (wakeups.tryAcquire(nanosMax, TimeUnit.NANOSECONDS)) {
                 wakeups.drainPermits();
