@@ -105,11 +105,7 @@ public final class ClientNode implements AutoCloseable {
     public static ClientNode of(NodeSettings settings, @Nullable KeySource keys, Transport transport, Role role) {
         MemoryStorage storage = new MemoryStorage();
         List<OutputSink> sinks = new CopyOnWriteArrayList<>();
-        OutputSink outputs = output -> {
-            for (int i = 0; i < sinks.size(); i++) {
-                sinks.get(i).accept(output);
-            }
-        };
+        OutputSink outputs = OutputSink.toAll(sinks);
         Node node = new Node(settings.withKeys(keys == null ? null : keys.ring()), List.of(role), storage, outputs,
                 transport, new SecureRandom());
         EventLoop loop = new EventLoop(node, transport);

@@ -25,7 +25,9 @@ public final class PropertyValues {
      * @param refusesPlaceholders whether to refuse a value that still contains a <code>${...}</code> placeholder
      */
     PropertyValues(Collection<Setting> read, boolean refusesPlaceholders) {
-        read.forEach(setting -> settings.put(PropertyNames.uniform(setting.name()), setting));
+        for (Setting setting : read) {
+            settings.put(PropertyNames.uniform(setting.name()), setting);
+        }
         this.refusesPlaceholders = refusesPlaceholders;
     }
 
@@ -37,12 +39,13 @@ public final class PropertyValues {
      */
     public static PropertyValues of(Map<String, String> properties) {
         List<Setting> settings = new ArrayList<>();
-        properties.forEach((name, value) -> {
+        for (Map.Entry<String, String> property : properties.entrySet()) {
+            String name = property.getKey();
             if (!PropertyNames.isKnown(name)) {
                 throw PropertyNames.unknown(name, "settings");
             }
-            settings.add(new Setting(name, value, settings.size() + 1));
-        });
+            settings.add(new Setting(name, property.getValue(), settings.size() + 1));
+        }
         return new PropertyValues(settings, false);
     }
 
@@ -110,7 +113,12 @@ public final class PropertyValues {
     /** Returns the settings whose names begin with a prefix, in the order in which they were written. */
     List<Setting> named(String prefix) {
         String uniform = PropertyNames.uniform(prefix);
-        return settings.entrySet().stream().filter(each -> each.getKey().startsWith(uniform)).map(Map.Entry::getValue)
-                .toList();
+        List<Setting> named = new ArrayList<>();
+        for (Map.Entry<String, Setting> each : settings.entrySet()) {
+            if (each.getKey().startsWith(uniform)) {
+                named.add(each.getValue());
+            }
+        }
+        return named;
     }
 }

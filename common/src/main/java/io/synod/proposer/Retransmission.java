@@ -7,7 +7,6 @@ import io.synod.role.Effects;
 import io.synod.role.LinkWait;
 import io.synod.role.Links;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Sends the accepts of a {@link Pipeline} to the acceptors that vote in the leader's log, and repeats lost accepts. An
@@ -72,7 +71,10 @@ final class Retransmission {
         this.cursors = new long[timers.length];
         this.answeredStamps = new long[timers.length];
         this.answeredInstances = new long[timers.length];
-        this.linkWaits = Stream.generate(LinkWait::new).limit(timers.length).toArray(LinkWait[]::new);
+        this.linkWaits = new LinkWait[timers.length];
+        for (int i = 0; i < linkWaits.length; i++) {
+            linkWaits[i] = new LinkWait();
+        }
     }
 
     void useLinks(Links newLinks) {

@@ -3,7 +3,6 @@ package io.synod.protocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,42 +58,46 @@ public record ClusterLayout(Ids acceptorIds, Ids proposerIds, Ids learnerIds, bo
     }
 
     public NodeId acceptor(int id) {
-        return NodeId.of(replicas ? NodeType.REPLICA : NodeType.ACCEPTOR, id);
+        return node(NodeType.ACCEPTOR, id);
     }
 
     public NodeId proposer(int id) {
-        return NodeId.of(replicas ? NodeType.REPLICA : NodeType.PROPOSER, id);
+        return node(NodeType.PROPOSER, id);
     }
 
     public NodeId learner(int id) {
-        return NodeId.of(replicas ? NodeType.REPLICA : NodeType.LEARNER, id);
+        return node(NodeType.LEARNER, id);
     }
 
     /** Returns the nodes of all acceptors, by rising id. */
     public List<NodeId> acceptorNodes() {
-        return nodes(acceptorIds, this::acceptor);
+        return nodes(acceptorIds, NodeType.ACCEPTOR);
     }
 
     /** Returns a node for each id below {@link #acceptors}, including ids that no acceptor uses. */
     public List<NodeId> acceptorsById() {
-        return nodes(Ids.below(acceptors()), this::acceptor);
+        return nodes(Ids.below(acceptors()), NodeType.ACCEPTOR);
     }
 
     /** Returns the nodes of all proposers, by rising id. */
     public List<NodeId> proposerNodes() {
-        return nodes(proposerIds, this::proposer);
+        return nodes(proposerIds, NodeType.PROPOSER);
     }
 
     /** Returns the nodes of all configured learners, by rising id. */
     public List<NodeId> learnerNodes() {
-        return nodes(learnerIds, this::learner);
+        return nodes(learnerIds, NodeType.LEARNER);
     }
 
-    private static List<NodeId> nodes(Ids ids, IntFunction<NodeId> ofId) {
+    private NodeId node(NodeType role, int id) {
+        return NodeId.of(replicas ? NodeType.REPLICA : role, id);
+    }
+
+    private List<NodeId> nodes(Ids ids, NodeType role) {
         List<NodeId> nodes = new ArrayList<>(ids.count());
         for (int id = 0; id < ids.end(); id++) {
             if (ids.contains(id)) {
-                nodes.add(ofId.apply(id));
+                nodes.add(node(role, id));
             }
         }
         return List.copyOf(nodes);

@@ -47,9 +47,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,14 +90,16 @@ public final class ServerNode implements AutoCloseable {
         this.stores = stores;
         NodeIdentity identity = new NodeIdentity(description);
 
+        // Streams and lambdas are slow at their first use, so the start of a node prefers loops.
+        Consumer<Runnable> closeLater = stores::push;
         var acceptor =
-                description.has(RoleType.ACCEPTOR) ? AcceptorPart.recover(description, identity, stores::push) : null;
+                description.has(RoleType.ACCEPTOR) ? AcceptorPart.recover(description, identity, closeLater) : null;
         var proposer = description.has(RoleType.PROPOSER) ? ProposerPart.newRole(description, identity) : null;
         var learner =
-                description.has(RoleType.LEARNER) ? LearnerPart.recover(description, identity, stores::push) : null;
+                description.has(RoleType.LEARNER) ? LearnerPart.recover(description, identity, closeLater) : null;
         var client = description.has(RoleType.CLIENT) ? ClientPart.newRole(description, identity) : null;
-        List<Role> roles = Stream.<@Nullable Role>of(acceptor == null ? null : acceptor.role(), proposer,
-                learner == null ? null : learner.role(), client).filter(Objects::nonNull).toList();
+        List<Role> roles = present(acceptor == null ? null : acceptor.role(), proposer,
+                learner == null ? null : learner.role(), client);
         this.storage = acceptor == null ? new MemoryStorage() : acceptor.store();
 
         List<OutputSink> sinks = new ArrayList<>();
@@ -106,7 +107,7 @@ public final class ServerNode implements AutoCloseable {
                 ? placement.host().attach(identity.nodeId(), placement.hasSockets() ? transport : null)
                 : transport;
         Node node = new Node(settings(description, identity), roles, storage,
-                output -> sinks.forEach(sink -> sink.accept(output)), carrier, identity.secureRandom());
+                OutputSink.toAll(sinks), carrier, identity.secureRandom());
         EventLoop loop =
                 new EventLoop(node, carrier, System::nanoTime, description.properties().get(MAILBOX_TASKS_MAX));
         storage.attach(new LoggedCommits(loop));
@@ -126,9 +127,23 @@ public final class ServerNode implements AutoCloseable {
         if (client != null) {
             parts.add(new ClientPart(description, loop, client));
         }
-        parts.forEach(part -> sinks.add(part.outputs()));
-        this.views = new NodeViews(loop, node, parts.stream().<RoleProbe<?>>map(RolePart::probe).toList());
+        List<RoleProbe<?>> probes = new ArrayList<>();
+        for (RolePart part : parts) {
+            sinks.add(part.outputs());
+            probes.add(part.probe());
+        }
+        this.views = new NodeViews(loop, node, probes);
         this.dropLog = new DropLog(node, transport.endpoint());
+    }
+
+    private static List<Role> present(@Nullable Role... roles) {
+        List<Role> present = new ArrayList<>();
+        for (Role role : roles) {
+            if (role != null) {
+                present.add(role);
+            }
+        }
+        return present;
     }
 
     /**
@@ -249,7 +264,9 @@ public final class ServerNode implements AutoCloseable {
             }
         });
         core.keys().start();
-        parts.forEach(RolePart::start);
+        for (RolePart part : parts) {
+            part.start();
+        }
         if (placement.hasSockets()) {
             transport.peers().start();
             dropLog.start();

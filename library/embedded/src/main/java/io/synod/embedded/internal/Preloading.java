@@ -2,7 +2,11 @@ package io.synod.embedded.internal;
 
 import io.synod.Synod;
 import io.synod.client.Client;
+import io.synod.client.ClientOutput;
 import io.synod.learner.Learner;
+import io.synod.learner.LearnerOutput;
+import io.synod.node.learner.LearnerPart;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.runtime.Node;
 import io.synod.runtime.Threads;
 import java.lang.reflect.Field;
@@ -40,10 +44,15 @@ final class Preloading implements Runnable {
         try {
             // The first random number loads the JDK's security providers.
             new SecureRandom().nextBytes(new byte[1]);
-            loadWithFields(Node.class);
+            // The classes follow in the order in which the start needs them.
             loadWithFields(Learner.class);
+            loadWithFields(Node.class);
+            loadWithFields(LearnerPart.class);
+            loadWithFields(LearnerOutput.class);
+            loadWithFields(LogEntry.class);
             loadWithFields(Client.class);
             loadWithFields(Synod.class);
+            loadWithFields(ClientOutput.class);
         } catch (RuntimeException | LinkageError e) {
             // If the replica needs what has failed here, it meets the same failure and reports it.
         }
@@ -54,6 +63,12 @@ final class Preloading implements Runnable {
         if (!ended && type.getName().startsWith("io.synod.") && loaded.add(type)) {
             for (Field field : type.getDeclaredFields()) {
                 loadWithFields(field.getType());
+            }
+            // The first switch over a sealed type loads all its cases.
+            if (type.isSealed()) {
+                for (Class<?> permitted : type.getPermittedSubclasses()) {
+                    loadWithFields(permitted);
+                }
             }
         }
     }

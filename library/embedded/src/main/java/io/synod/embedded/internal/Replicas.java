@@ -60,7 +60,7 @@ public final class Replicas {
             EmbeddedReplica replica = new EmbeddedReplica(description, placement, calls);
             ends.push(replica::close);
             if (port == null) {
-                requireAlone(replica.node());
+                requireAlone(replica.node(), settings);
             } else {
                 ends.push(port::close);
                 ends.push(replica::endReaders);
@@ -90,7 +90,11 @@ public final class Replicas {
     }
 
     /** Without a port, a member of a larger cluster would wait for the others for ever. */
-    private static void requireAlone(ServerNode node) {
+    private static void requireAlone(ServerNode node, ReplicaSettings settings) {
+        if (settings.directory() == null && settings.properties().isEmpty()) {
+            // Only a store or a property can name further members, so the start need not wait for the loop's answer.
+            return;
+        }
         Membership members = node.loop().call((now, effects) -> node.core().node().memberships().newest()).join();
         if (members.acceptors().size() > 1) {
             throw new StoreUnusableException("the store in " + node.core().description().acceptorDirectory()

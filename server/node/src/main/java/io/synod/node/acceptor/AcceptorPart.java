@@ -135,7 +135,9 @@ public final class AcceptorPart implements RolePart {
 
     @Override
     public void start() {
-        watches.forEach(DiskWatch::start);
+        for (DiskWatch watch : watches) {
+            watch.start();
+        }
     }
 
     @Override
