@@ -116,6 +116,16 @@ class BackupEndpointTests {
     }
 
     @Test
+    void aCopyHoldsWhatWasDeliveredJustBefore() {
+        // The store lets this many bytes wait for a second.
+        store.append(new Delivered(2, Bytes.wrap(new byte[200_000]), List.of()), LOG);
+
+        Backup backup = (Backup) Objects.requireNonNull(endpoint.begin("mine", null).getBody());
+
+        assertThat(backup.instance()).isEqualTo(2);
+    }
+
+    @Test
     void damageThatNobodyHasReadYetRefusesTheCopy() throws IOException {
         Path file = directory.resolve("checkpoints/00000000000000000001.checkpoint");
         byte[] bytes = Files.readAllBytes(file);

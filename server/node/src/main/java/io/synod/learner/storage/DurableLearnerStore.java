@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the delivered log in a directory. The store's own thread commits the changes that were handed over, one group
- * at a time with one sync. Nobody waits for these commits, so the thread leaves the disk to the acceptors for a while
+ * at a time with one sync. Only a backup waits for these commits, so the thread leaves the disk to the acceptors for a while
  * after each commit. The instances that are delivered meanwhile form the next group.
  *
  * <p>After a failed commit the store commits nothing more, and no later process opens it, because the file contents
@@ -70,6 +70,7 @@ public final class DurableLearnerStore implements LearnerStore {
     private static final long LITTLE_BYTES = 128 << 10;
     private static final long GROUP_BYTES_MAX = 8 << 20;
     private static final long TELL_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long POLL_MILLIS = 2;
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration CLOSE_MAX = Duration.ofSeconds(10);
 
@@ -85,6 +86,10 @@ public final class DurableLearnerStore implements LearnerStore {
 
     private final ConcurrentLinkedQueue<LogChange> handed = new ConcurrentLinkedQueue<>();
     private final AtomicLong handedBytes = new AtomicLong();
+    /** The last instance that was handed over since the store was opened; 0 for none. */
+    private volatile long handedInstance;
+    /** The store commits without pauses until this instance is durable. */
+    private final AtomicLong awaitedInstance = new AtomicLong();
     private final StoredRecords records = new StoredRecords(this::found);
 
     private @Nullable StoreDirectory directory;
@@ -240,6 +245,7 @@ public final class DurableLearnerStore implements LearnerStore {
     public void append(Delivered delivered, LogId logId) {
         records.add(delivered);
         hand(new LogChange.Appended(delivered, logId), LogRecords.length(delivered));
+        handedInstance = delivered.instance();
     }
 
     @Override
@@ -251,6 +257,7 @@ public final class DurableLearnerStore implements LearnerStore {
     @Override
     public void restore(LearnerSnapshot snapshot) {
         hand(new LogChange.Replaced(snapshot, new Mark(wallMillis.getAsLong(), 0)), snapshot.length());
+        handedInstance = snapshot.instance();
     }
 
     private void hand(LogChange change, long length) {
@@ -287,7 +294,7 @@ public final class DurableLearnerStore implements LearnerStore {
             long waiting = handedBytes.get();
             long paceNanos = waiting < LITTLE_BYTES ? pace.littleNanos() : pace.gatheringNanos();
             long waitNanos = begunNanos + paceNanos - System.nanoTime();
-            if (waitNanos > 0 && waiting < HURRY_BYTES && !ending) {
+            if (waitNanos > 0 && waiting < HURRY_BYTES && !ending && records.stored() >= awaitedInstance.get()) {
                 LockSupport.parkNanos(this, waitNanos);
                 continue;
             }
@@ -392,6 +399,22 @@ public final class DurableLearnerStore implements LearnerStore {
             }
         }
         tell();
+    }
+
+    /**
+     * Commits the instances that were handed over so far without the usual pause, and waits until they are durable. Any
+     * thread but the loop's may call it.
+     *
+     * @return false if the store fails or the timeout passes first
+     */
+    public boolean flush(Duration timeout) throws InterruptedException {
+        long instance = awaitedInstance.accumulateAndGet(handedInstance, Math::max);
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        LockSupport.unpark(thread);
+        while (records.stored() < instance && failure == null && System.nanoTime() - deadlineNanos < 0) {
+            Thread.sleep(POLL_MILLIS);
+        }
+        return records.stored() >= instance;
     }
 
     /**

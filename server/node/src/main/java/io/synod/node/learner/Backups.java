@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -37,6 +38,7 @@ public final class Backups {
      */
     public static final long UNNAMED_READ_BYTES_MAX = 128L << 20;
 
+    private static final Duration FLUSH_MAX = Duration.ofSeconds(10);
     private static final Logger logger = Logger.of(Backups.class);
 
     /**
@@ -124,7 +126,7 @@ public final class Backups {
         copies.lock(name);
     }
 
-    private Backup offer(String name) {
+    private Backup offer(String name) throws InterruptedException {
         if (!(store instanceof DurableLearnerStore durable)) {
             throw ProblemException.conflict(ProblemType.NO_STORE,
                     "this learner keeps its log in memory (paxos.learner.storage)");
@@ -132,6 +134,11 @@ public final class Backups {
         if (!log.isMember()) {
             throw ProblemException.conflict(ProblemType.STOPPED,
                     log.stopped() + ": take the copy of a learner that is a member");
+        }
+        if (!durable.flush(FLUSH_MAX)) {
+            // When a disk is failing, a copy that ends early is worth more than no copy.
+            logger.warn("A backup may lack the instances after {}, since the store has failed or is slow to commit them",
+                    durable.stored());
         }
         if (store.stored() < 1) {
             throw ProblemException.conflict(ProblemType.NOT_DELIVERED, "nothing is stored here yet");
