@@ -53,21 +53,7 @@ public final class DurableLearnerStore implements LearnerStore {
         LogTable open(Path directory, StoreIdentity identity) throws IOException;
     }
 
-    /**
-     * The shortest times between the starts of two commits, unless many bytes wait. Tests that make hundreds of commits
-     * shorten these times.
-     *
-     * @param littleNanos the time while few bytes wait
-     * @param gatheringNanos the time while more bytes wait; it lets a large group gather, which the engine writes once
-     *     instead of twice
-     */
-    record Pace(long littleNanos, long gatheringNanos) {
-        static final Pace USUAL = new Pace(TimeUnit.MILLISECONDS.toNanos(50), TimeUnit.SECONDS.toNanos(1));
-    }
-
     private static final Logger log = Logger.of(DurableLearnerStore.class);
-    private static final long HURRY_BYTES = 4 << 20;
-    private static final long LITTLE_BYTES = 128 << 10;
     private static final long GROUP_BYTES_MAX = 8 << 20;
     private static final long TELL_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long POLL_MILLIS = 2;
@@ -263,7 +249,7 @@ public final class DurableLearnerStore implements LearnerStore {
     private void hand(LogChange change, long length) {
         handed.add(change);
         long waiting = handedBytes.addAndGet(length);
-        if (idle || waiting >= HURRY_BYTES && waiting - length < HURRY_BYTES) {
+        if (idle || waiting >= Pace.HURRY_BYTES && waiting - length < Pace.HURRY_BYTES) {
             LockSupport.unpark(thread);
         }
     }
@@ -291,10 +277,9 @@ public final class DurableLearnerStore implements LearnerStore {
                 rest();
                 continue;
             }
-            long waiting = handedBytes.get();
-            long paceNanos = waiting < LITTLE_BYTES ? pace.littleNanos() : pace.gatheringNanos();
+            long paceNanos = pace.nanos(handedBytes.get(), handedInstance - records.stored());
             long waitNanos = begunNanos + paceNanos - System.nanoTime();
-            if (waitNanos > 0 && waiting < HURRY_BYTES && !ending && records.stored() >= awaitedInstance.get()) {
+            if (waitNanos > 0 && !ending && records.stored() >= awaitedInstance.get()) {
                 LockSupport.parkNanos(this, waitNanos);
                 continue;
             }

@@ -137,7 +137,8 @@ public final class Backups {
         }
         if (!durable.flush(FLUSH_MAX)) {
             // When a disk is failing, a copy that ends early is worth more than no copy.
-            logger.warn("A backup may lack the instances after {}, since the store has failed or is slow to commit them",
+            logger.warn(
+                    "A backup may lack the instances after {}, since the store has failed or is slow to commit them",
                     durable.stored());
         }
         if (store.stored() < 1) {

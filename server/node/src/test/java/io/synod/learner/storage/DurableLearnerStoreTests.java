@@ -19,6 +19,7 @@ import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,6 +29,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DurableLearnerStoreTests {
 
@@ -99,7 +102,7 @@ class DurableLearnerStoreTests {
                         throw new IOException("EIO");
                     }
                     return RocksLogTable.open(engine, identity);
-                }, DurableLearnerStore.Pace.USUAL);
+                }, Pace.USUAL);
 
         assertThatThrownBy(store::recover).isInstanceOf(StoreUnusableException.class).hasMessageContaining("EIO");
         assertThat(store.recover().since()).hasSize(5);
@@ -117,6 +120,25 @@ class DurableLearnerStoreTests {
         try (StoreRig rig = StoreRig.open(directory())) {
             assertThat(rig.state.position()).isEqualTo(500);
             requireReadable(rig, delivered);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2000, 15, 50", "2000, 16, 250", "131072, 1, 1000", "131072, 16, 1000", "4194304, 16, 0"})
+    void thePauseBetweenCommitsDependsOnWhatWaits(long bytes, long instances, long millis) {
+        assertThat(Duration.ofNanos(Pace.USUAL.nanos(bytes, instances))).hasMillis(millis);
+    }
+
+    @Test
+    void aFlushEndsThePauseBetweenCommits() throws InterruptedException {
+        long hour = Duration.ofHours(1).toNanos();
+        try (StoreRig rig = StoreRig.open(directory(), StoreRig.ALL, new Pace(hour, hour, hour))) {
+            rig.append(10);
+            rig.settle().append(2, 10);
+
+            assertThat(rig.store.flush(Duration.ofSeconds(20))).isTrue();
+
+            assertThat(rig.store.stored()).isEqualTo(3);
         }
     }
 

@@ -6,7 +6,6 @@ import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.LogState;
 import io.synod.learner.Run;
 import io.synod.learner.StoreDamage;
-import io.synod.learner.storage.DurableLearnerStore.Pace;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
@@ -77,13 +76,17 @@ final class StoreRig implements StoreReports, AutoCloseable {
     }
 
     static StoreRig open(Path directory, Retention retention) {
-        return new StoreRig(directory, identity("test", 0), retention, RocksLogTable::open, Pace.USUAL);
+        return open(directory, retention, Pace.USUAL);
     }
 
     /** Opens a store that hardly waits between its commits, for tests that settle it again and again. */
     static StoreRig openQuick(Path directory, Retention retention) {
         long nanos = TimeUnit.MILLISECONDS.toNanos(2);
-        return new StoreRig(directory, identity("test", 0), retention, RocksLogTable::open, new Pace(nanos, nanos));
+        return open(directory, retention, new Pace(nanos, nanos, nanos));
+    }
+
+    static StoreRig open(Path directory, Retention retention, Pace pace) {
+        return new StoreRig(directory, identity("test", 0), retention, RocksLogTable::open, pace);
     }
 
     static StoreRig open(Path directory, StoreIdentity identity) {
