@@ -98,7 +98,7 @@ final class Peer {
     DatagramWriter open;
 
     /** The votes that are held back for this peer. */
-    final VoteBundle votes = new VoteBundle();
+    final VoteBundle votes;
 
     /**
      * The last message that was posted to the peer in this round. {@link Outbox} uses this field so that a message for
@@ -131,6 +131,7 @@ final class Peer {
 
     Peer(NodeId node) {
         this.node = node;
+        this.votes = new VoteBundle(node);
         this.sender = new Sender(node, 0);
         this.receiverBytes = DatagramCipher.receiverBytes(node);
     }

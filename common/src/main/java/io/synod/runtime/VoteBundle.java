@@ -1,5 +1,7 @@
 package io.synod.runtime;
 
+import io.synod.protocol.NodeId;
+import io.synod.protocol.NodeType;
 import io.synod.protocol.codec.MessageSize;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.Message;
@@ -22,10 +24,12 @@ final class VoteBundle {
      */
     private static final int INSTANCES = 4;
     /**
-     * The longest time for which a vote is held back. The time is just below a whole number of milliseconds, because
-     * the event loop rounds its waits up to whole milliseconds.
+     * The longest time for which an ordinary bundle is held back. The time is just below a whole number of
+     * milliseconds, because the event loop rounds its waits up to whole milliseconds.
      */
     static final long HELD_NANOS_MAX = 3_999_000;
+    /** A {@linkplain #isLong long bundle} has this many times the instances, and may be held this many times as long. */
+    private static final int LONG_FACTOR = 2;
     /**
      * The minimum time that a bundle waits for its next vote. If no vote comes in time, the bundle is sent as it is.
      * Such a gap between votes is called a <em>lull</em>.
@@ -46,15 +50,17 @@ final class VoteBundle {
     private static final int PAUSE_VOTES_AT_FIRST = 64;
     private static final int PAUSE_VOTES_MAX = 256;
     /**
-     * A lull that comes after at least this many bundled votes was probably not caused by bundling. Bundling then
+     * A lull that comes after at least this many whole bundles was probably not caused by bundling. Bundling then
      * pauses for only {@code PAUSE_VOTES_MIN} votes.
      */
-    private static final int PROVING_VOTES = 2 * INSTANCES;
+    private static final int PROVING_BUNDLES = 2;
     private static final int PAUSE_VOTES_MIN = 4;
     /** A bundle is sent once its votes and batches reach this size, which still fits into one system call. */
     private static final int BYTES_MAX = 48 << 10;
 
+    private final NodeId peer;
     private final ArrayDeque<Accepted> held = new ArrayDeque<>(INSTANCES);
+    private int factor = 1;
     private long heldBytes;
     private long heldSinceNanos;
     private boolean isDue;
@@ -66,6 +72,10 @@ final class VoteBundle {
     /** How many votes have come since the end of the last pause. The number is negative during a pause. */
     private long votes = -PAUSE_VOTES_AT_FIRST;
 
+    VoteBundle(NodeId peer) {
+        this.peer = peer;
+    }
+
     /**
      * Adds a vote that the peer is not waiting for.
      *
@@ -75,6 +85,7 @@ final class VoteBundle {
      */
     void add(Accepted vote, boolean hasShortLink, long nowNanos) {
         lullNanosMax = hasShortLink ? HELD_NANOS_MAX : LULL_NANOS_MIN;
+        factor = hasShortLink && isLong(vote) ? LONG_FACTOR : 1;
         if (held.isEmpty()) {
             heldSinceNanos = nowNanos;
             heldBytes = 0;
@@ -82,9 +93,19 @@ final class VoteBundle {
         }
         held.addLast(vote);
         heldBytes += MessageSize.of(vote);
-        isDue |= vote.instance() != instance + 1 || vote.instance() % INSTANCES == 0 || heldBytes >= BYTES_MAX;
+        isDue |= vote.instance() != instance + 1 || vote.instance() % ((long) factor * INSTANCES) == 0
+                || heldBytes >= BYTES_MAX;
         count(vote, nowNanos);
         isDue |= votes <= 0;
+    }
+
+    /**
+     * Returns whether the peer can do with long bundles. The leader cannot, because its pipeline would stall. A learner
+     * that is no replica gets ordinary bundles too, because it depends on them alone to serve its subscribers.
+     */
+    private boolean isLong(Accepted vote) {
+        return peer.type() == NodeType.CLIENT
+                || peer.type() == NodeType.REPLICA && peer.id() != vote.ballot().proposerId();
     }
 
     /** Notes that a message is sent to the peer without being held back. */
@@ -103,7 +124,9 @@ final class VoteBundle {
         if (nowNanos - votedNanos < lullNanos()) {
             votes++;
         } else if (votes > 0) {
-            pauseVotes = votes >= PROVING_VOTES ? PAUSE_VOTES_MIN : Math.min(2 * pauseVotes, PAUSE_VOTES_MAX);
+            pauseVotes = votes >= (long) PROVING_BUNDLES * factor * INSTANCES
+                    ? PAUSE_VOTES_MIN
+                    : Math.min(2 * pauseVotes, PAUSE_VOTES_MAX);
             votes = -pauseVotes;
         }
         intervalNanos += (Math.clamp(nowNanos - votedNanos, 0, HELD_NANOS_MAX) - intervalNanos) / SMOOTHING;
@@ -121,7 +144,7 @@ final class VoteBundle {
 
     /** Returns the time at which the votes must be sent, which may have passed. The bundle must not be empty. */
     long deadlineNanos() {
-        return isDue ? heldSinceNanos : Math.min(votedNanos + lullNanos(), heldSinceNanos + HELD_NANOS_MAX);
+        return isDue ? heldSinceNanos : Math.min(votedNanos + lullNanos(), heldSinceNanos + factor * HELD_NANOS_MAX);
     }
 
     /** Removes and returns the oldest vote; null if there is none. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.LogId;
+import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.message.Accepted;
@@ -13,6 +14,8 @@ import io.synod.protocol.message.Trimmed;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class VoteBundleTests {
 
@@ -99,7 +102,7 @@ class VoteBundleTests {
     void votesAtThePaceOfADiskAreBundledOnlyOverAShortLinkAndWithinTheLimit() {
         long apartNanos = 1_500_000;
         for (boolean hasShortLink : new boolean[] {true, false}) {
-            VoteBundle bundle = new VoteBundle();
+            VoteBundle bundle = new VoteBundle(learner.name);
             for (long i = 1; i <= STREAM + 3; i++) {
                 bundle.add(new Accepted(new Ballot(1, 1, 7), i, 0, null), hasShortLink, i * apartNanos);
                 if (i <= STREAM) {
@@ -109,6 +112,33 @@ class VoteBundleTests {
 
             assertThat(bundle.deadlineNanos() - (STREAM + 1) * apartNanos)
                     .isEqualTo(hasShortLink ? VoteBundle.HELD_NANOS_MAX : 0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CLIENT, 1, true, 8", "REPLICA, 0, true, 8", "REPLICA, 1, true, 4", "PROPOSER, 1, true, 4",
+            "LEARNER, 0, true, 4", "CLIENT, 1, false, 4"})
+    void onlyNearClientsAndFollowersGetLongBundles(NodeType type, int id, boolean hasShortLink, int votes) {
+        VoteBundle bundle = new VoteBundle(type == NodeType.CLIENT ? NodeId.client(id) : NodeId.of(type, id));
+
+        assertThat(votesOfABundle(bundle, hasShortLink, 900_000)).isEqualTo(votes);
+    }
+
+    @Test
+    void aLongBundleIsDueAfterEightMilliseconds() {
+        assertThat(votesOfABundle(new VoteBundle(client.name), true, 2_000_000)).isEqualTo(5);
+    }
+
+    /** Adds votes of proposer 1 at a steady pace, and returns how many a new bundle takes until it is due. */
+    private static int votesOfABundle(VoteBundle bundle, boolean hasShortLink, long apartNanos) {
+        int before = 8 * STREAM;
+        for (int i = 1;; i++) {
+            bundle.add(new Accepted(new Ballot(1, 1, 7), i, 0, null), hasShortLink, i * apartNanos);
+            if (i <= before) {
+                bundle.clear();
+            } else if (bundle.deadlineNanos() <= i * apartNanos) {
+                return i - before;
+            }
         }
     }
 
