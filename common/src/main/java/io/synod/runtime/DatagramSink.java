@@ -4,6 +4,7 @@ import io.synod.protocol.NodeId;
 import io.synod.protocol.membership.Memberships;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends datagrams. A datagram that cannot be sent at once may be dropped, as on any network. */
@@ -19,6 +20,15 @@ public interface DatagramSink {
      * @param datagram the bytes from position to limit, valid only during this call
      */
     void send(NodeId to, @Nullable SocketAddress learned, ByteBuffer datagram);
+
+    /**
+     * Returns the route to a destination in this process, or null if a datagram to it might leave the process. The route
+     * takes a datagram as {@link #send} does, and never passes it to a socket, so the datagram need not be sealed. Called
+     * on the loop's thread, with the arguments of {@code send}.
+     */
+    default @Nullable Consumer<ByteBuffer> routeInProcess(NodeId to, @Nullable SocketAddress learned) {
+        return null;
+    }
 
     /**
      * Immediately sends all datagrams that have been passed to {@link #send} so far. Without this call, a sink may

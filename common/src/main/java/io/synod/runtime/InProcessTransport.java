@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,14 +93,25 @@ final class InProcessTransport implements Transport {
 
     @Override
     public void send(NodeId to, @Nullable SocketAddress learned, ByteBuffer datagram) {
-        InProcessTransport near = learned == null ? host.find(to) : learned instanceof Address at ? at.transport : null;
-        if (near != null) {
-            byte[] bytes = new byte[datagram.remaining()];
-            datagram.get(bytes);
-            outgoing.add(new Datagram(bytes, address, near));
+        Consumer<ByteBuffer> route = routeInProcess(to, learned);
+        if (route != null) {
+            route.accept(datagram);
         } else if (socket != null) {
             socket.send(to, learned, datagram);
         }
+    }
+
+    @Override
+    public @Nullable Consumer<ByteBuffer> routeInProcess(NodeId to, @Nullable SocketAddress learned) {
+        InProcessTransport near = learned == null ? host.find(to) : learned instanceof Address at ? at.transport : null;
+        if (near == null) {
+            return null;
+        }
+        return datagram -> {
+            byte[] bytes = new byte[datagram.remaining()];
+            datagram.get(bytes);
+            outgoing.add(new Datagram(bytes, address, near));
+        };
     }
 
     @Override

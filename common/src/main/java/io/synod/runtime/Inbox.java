@@ -103,8 +103,10 @@ final class Inbox {
             counters.countRejected(RejectReason.ENDED_LOG);
             return false;
         }
-        from.received(reader.keyId(), nowNanos);
-        if (reader.keyId() != seals.sendingKeyId()) {
+        // A sender in this process has this node's keys, so its plain text must not look like a lagging key rotation.
+        int keyId = InProcessTransport.isInProcess(source) ? seals.sendingKeyId() : reader.keyId();
+        from.received(keyId, nowNanos);
+        if (keyId != seals.sendingKeyId()) {
             counters.countUnderOtherKey();
         }
         from.highestLevel = Math.max(from.highestLevel, reader.level());
@@ -219,7 +221,7 @@ final class Inbox {
     }
 
     private @Nullable RejectReason judge(ByteBuffer datagram, SocketAddress source, long nowNanos) {
-        RejectReason rejected = judgeOrigin(datagram, nowNanos);
+        RejectReason rejected = judgeOrigin(datagram, source, nowNanos);
         if (rejected != null) {
             return rejected;
         }
@@ -268,8 +270,8 @@ final class Inbox {
         return RejectReason.VERSION;
     }
 
-    private @Nullable RejectReason judgeOrigin(ByteBuffer datagram, long nowNanos) {
-        boolean sealed = seals.ring() != null;
+    private @Nullable RejectReason judgeOrigin(ByteBuffer datagram, SocketAddress source, long nowNanos) {
+        boolean sealed = seals.ring() != null && !InProcessTransport.isInProcess(source);
         reader.expectSealed(sealed);
         RejectReason rejected = reader.readHeader(datagram);
         if (rejected == null) {

@@ -24,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -365,11 +366,15 @@ final class Outbox {
 
     private void send(NodeId to, byte[] receiver, @Nullable SocketAddress address, DatagramWriter writer) {
         sequence++;
-        DatagramCipher cipher = seals.cipherTo(to.type(), sequence);
-        ByteBuffer datagram =
-                cipher == null ? writer.finish(sequence) : writer.finishSealed(sequence, cipher, receiver);
         counters.countSent();
-        network.send(to, address, datagram);
+        Consumer<ByteBuffer> inProcess = network.routeInProcess(to, address);
+        if (inProcess != null) {
+            inProcess.accept(writer.finish(sequence));
+        } else {
+            DatagramCipher cipher = seals.cipherTo(to.type(), sequence);
+            network.send(to, address,
+                    cipher == null ? writer.finish(sequence) : writer.finishSealed(sequence, cipher, receiver));
+        }
         writer.begin();
     }
 
