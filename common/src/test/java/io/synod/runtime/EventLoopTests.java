@@ -130,6 +130,21 @@ class EventLoopTests {
     }
 
     @Test
+    void anIdleLoopShowsThatItIsAlive() throws Exception {
+        loop.start("test-loop");
+        assertThat(next()).isEqualTo("start");
+        long deadlineNanos = System.nanoTime() + PATIENCE_NANOS;
+
+        stoppedNanos = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
+        while (loop.sinceLastRoundNanos() > 0 && System.nanoTime() - deadlineNanos < 0) {
+            network.wakeup();
+            Thread.sleep(1);
+        }
+
+        assertThat(loop.sinceLastRoundNanos()).isZero();
+    }
+
+    @Test
     void aLoopThatIsStoppedRightAfterItsStartEndsInOrder() throws Exception {
         loop.start("test-loop");
         loop.stop();
