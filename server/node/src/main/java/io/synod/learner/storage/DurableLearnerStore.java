@@ -280,7 +280,8 @@ public final class DurableLearnerStore implements LearnerStore {
             long paceNanos = pace.nanos(handedBytes.get(), handedInstance - records.stored());
             long waitNanos = begunNanos + paceNanos - System.nanoTime();
             if (waitNanos > 0 && !ending && records.stored() >= awaitedInstance.get()) {
-                LockSupport.parkNanos(this, waitNanos);
+                // The pace depends on what waits, so it is computed again from time to time.
+                LockSupport.parkNanos(this, Math.min(waitNanos, pace.littleNanos()));
                 continue;
             }
             begunNanos = System.nanoTime();

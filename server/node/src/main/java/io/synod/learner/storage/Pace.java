@@ -21,7 +21,9 @@ record Pace(long littleNanos, long busyNanos, long gatheringNanos) {
     static final long HURRY_BYTES = 4 << 20;
 
     private static final long LITTLE_BYTES = 128 << 10;
-    private static final int BUSY_INSTANCES = 16;
+    private static final int BUSY_INSTANCES_MIN = 16;
+    /** Acceptors keep the waiting instances, and may be configured to have room for only 1,024. */
+    private static final int BUSY_INSTANCES_MAX = 200;
 
     /** Returns how long after the start of the previous commit the next commit may start. */
     long nanos(long waitingBytes, long waitingInstances) {
@@ -31,6 +33,7 @@ record Pace(long littleNanos, long busyNanos, long gatheringNanos) {
         if (waitingBytes >= LITTLE_BYTES) {
             return gatheringNanos;
         }
-        return waitingInstances < BUSY_INSTANCES ? littleNanos : busyNanos;
+        boolean isBusy = waitingInstances >= BUSY_INSTANCES_MIN && waitingInstances <= BUSY_INSTANCES_MAX;
+        return isBusy ? busyNanos : littleNanos;
     }
 }
