@@ -130,7 +130,8 @@ final class Outbox {
         if (peer == null) {
             counters.countUnknownDestination();
         } else if (outgoing.mayWait() && peer.open == null && outgoing.message() instanceof Accepted vote) {
-            peer.votes.add(vote, links.areUsed() && links.of(peer).isShort(), nowNanos);
+            peer.votes.add(vote, links.areUsed() && links.of(peer).isShort(),
+                    memberships.newest().quorums().phase2(), nowNanos);
             bundling.add(peer);
             hasNews = true;
         } else {

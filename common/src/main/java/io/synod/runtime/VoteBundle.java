@@ -82,10 +82,11 @@ final class VoteBundle {
      * @param hasShortLink false if the link to the peer has a long round trip, or if there is no link. The bundle then
      *     waits only {@code LULL_NANOS_MIN} for its next vote, because the peer may be the leader. With a longer wait,
      *     a distant leader's pipeline would stall, and a leader without a link would retransmit its accepts
+     * @param quorum how many votes decide an instance
      */
-    void add(Accepted vote, boolean hasShortLink, long nowNanos) {
+    void add(Accepted vote, boolean hasShortLink, int quorum, long nowNanos) {
         lullNanosMax = hasShortLink ? HELD_NANOS_MAX : LULL_NANOS_MIN;
-        factor = hasShortLink && isLong(vote) ? LONG_FACTOR : 1;
+        factor = hasShortLink && isLong(vote, quorum) ? LONG_FACTOR : 1;
         if (held.isEmpty()) {
             heldSinceNanos = nowNanos;
             heldBytes = 0;
@@ -101,9 +102,14 @@ final class VoteBundle {
 
     /**
      * Returns whether the peer can do with long bundles. The leader cannot, because its pipeline would stall. A learner
-     * that is no replica gets ordinary bundles too, because it depends on them alone to serve its subscribers.
+     * that is no replica gets ordinary bundles too, because it depends on them alone to serve its subscribers. So
+     * does a replica if its own vote and the leader's are no quorum. The leader's watermark would then also overtake the
+     * held votes, and the replica would ask for them.
      */
-    private boolean isLong(Accepted vote) {
+    private boolean isLong(Accepted vote, int quorum) {
+        if (quorum > 2) {
+            return false;
+        }
         return peer.type() == NodeType.CLIENT
                 || peer.type() == NodeType.REPLICA && peer.id() != vote.ballot().proposerId();
     }

@@ -104,7 +104,7 @@ class VoteBundleTests {
         for (boolean hasShortLink : new boolean[] {true, false}) {
             VoteBundle bundle = new VoteBundle(learner.name);
             for (long i = 1; i <= STREAM + 3; i++) {
-                bundle.add(new Accepted(new Ballot(1, 1, 7), i, 0, null), hasShortLink, i * apartNanos);
+                bundle.add(new Accepted(new Ballot(1, 1, 7), i, 0, null), hasShortLink, 2, i * apartNanos);
                 if (i <= STREAM) {
                     bundle.clear();
                 }
@@ -116,24 +116,24 @@ class VoteBundleTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"CLIENT, 1, true, 8", "REPLICA, 0, true, 8", "REPLICA, 1, true, 4", "PROPOSER, 1, true, 4",
-            "LEARNER, 0, true, 4", "CLIENT, 1, false, 4"})
-    void onlyNearClientsAndFollowersGetLongBundles(NodeType type, int id, boolean hasShortLink, int votes) {
+    @CsvSource({"CLIENT, 1, true, 2, 8", "REPLICA, 0, true, 2, 8", "REPLICA, 1, true, 2, 4", "PROPOSER, 1, true, 2, 4",
+            "LEARNER, 0, true, 2, 4", "CLIENT, 1, false, 2, 4", "REPLICA, 0, true, 3, 4"})
+    void onlyNearClientsAndFollowersGetLongBundles(NodeType type, int id, boolean hasShortLink, int quorum, int votes) {
         VoteBundle bundle = new VoteBundle(type == NodeType.CLIENT ? NodeId.client(id) : NodeId.of(type, id));
 
-        assertThat(votesOfABundle(bundle, hasShortLink, 900_000)).isEqualTo(votes);
+        assertThat(votesOfABundle(bundle, hasShortLink, quorum, 900_000)).isEqualTo(votes);
     }
 
     @Test
     void aLongBundleIsDueAfterEightMilliseconds() {
-        assertThat(votesOfABundle(new VoteBundle(client.name), true, 2_000_000)).isEqualTo(5);
+        assertThat(votesOfABundle(new VoteBundle(client.name), true, 2, 2_000_000)).isEqualTo(5);
     }
 
     /** Adds votes of proposer 1 at a steady pace, and returns how many a new bundle takes until it is due. */
-    private static int votesOfABundle(VoteBundle bundle, boolean hasShortLink, long apartNanos) {
+    private static int votesOfABundle(VoteBundle bundle, boolean hasShortLink, int quorum, long apartNanos) {
         int before = 8 * STREAM;
         for (int i = 1;; i++) {
-            bundle.add(new Accepted(new Ballot(1, 1, 7), i, 0, null), hasShortLink, i * apartNanos);
+            bundle.add(new Accepted(new Ballot(1, 1, 7), i, 0, null), hasShortLink, quorum, i * apartNanos);
             if (i <= before) {
                 bundle.clear();
             } else if (bundle.deadlineNanos() <= i * apartNanos) {
