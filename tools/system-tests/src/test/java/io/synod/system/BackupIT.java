@@ -219,8 +219,15 @@ class BackupIT {
         });
         Await.until("values flow", Duration.ofSeconds(30), () -> acknowledged.get() > 0);
         cluster.kill("acceptor-0", "acceptor-2");
-        Await.until("acceptor 1 has accepted more than was delivered", Duration.ofSeconds(10), () -> cluster
-                .role("acceptor-1", "acceptor").path("highestInstance").asLong() > cluster.delivered("learner-0"));
+        // A short gap may only mean that the last votes are on their way, and that the next value is not proposed yet.
+        AtomicLong levelNanos = new AtomicLong(System.nanoTime());
+        Await.until("acceptor 1 stays ahead of what was delivered", Duration.ofSeconds(12), () -> {
+            long accepted = cluster.role("acceptor-1", "acceptor").path("highestInstance").asLong();
+            if (accepted <= cluster.delivered("learner-0")) {
+                levelNanos.set(System.nanoTime());
+            }
+            return System.nanoTime() - levelNanos.get() > Duration.ofSeconds(2).toNanos();
+        });
         cluster.kill("client-0");
         Await.until("the learner has all that was acknowledged", Duration.ofSeconds(30),
                 () -> load.isDone() && cluster.delivered("learner-0") >= acknowledged.get());
