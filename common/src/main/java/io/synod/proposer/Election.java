@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * them.
  *
  * <p>Once a phase-1 quorum of voting acceptors has heard no leader for one leader timeout, a proposer waits for a
- * random time and then campaigns. If an acceptor promises a higher ballot during that wait, a rival is already
- * campaigning, and is given one leader timeout to finish. Each preemption doubles the range of the random wait, up to a
- * limit. This backoff lets competing proposers settle on one leader (rule L1).
+ * random time and then campaigns. If an acceptor promises a higher ballot during that wait, or the first heartbeat of a
+ * new leader arrives, a rival is ahead, and is given one leader timeout. Each preemption doubles the range of the random
+ * wait, up to a limit. This backoff lets competing proposers settle on one leader (rule L1).
  */
 final class Election {
 
@@ -133,6 +133,11 @@ final class Election {
     /** Records another proposer's heartbeat. */
     void onHeartbeat(Ballot ballot, long nowNanos) {
         onBallot(ballot);
+        if (ballot.isAbove(leader)) {
+            // The newest beacons may be older than this leader's election. Later heartbeats must not extend the wait,
+            // because a leader that no acceptor hears has to be replaced.
+            rivalSeenNanos = nowNanos;
+        }
         if (ballot.compareTo(leader) >= 0 || !Time.within(leaderHeardNanos, nowNanos, timeoutNanos)) {
             leader = ballot;
             leaderHeardNanos = nowNanos;

@@ -77,6 +77,41 @@ class LeadershipTests {
     }
 
     @Test
+    void aNewLeaderIsNotPreemptedBecauseOfBeaconsFromBeforeItsElection() {
+        ProposerRig rig = new ProposerRig(three());
+        rig.beacons(OTHER, 400_000);
+        rig.round();
+
+        rig.say(rig.settings.layout().proposer(1), new Heartbeat(ProposerRig.LOG, new Ballot(11, 1, 7), 0));
+        rig.pass(1_000 * MILLI);
+
+        assertThat(rig.messages(Prepare.class)).isEmpty();
+    }
+
+    @Test
+    void aCandidateThatHearsTheWinnerDoesNotCampaignAgain() {
+        ProposerRig rig = new ProposerRig(three());
+        Ballot lost = rig.campaign();
+        rig.beacons(OTHER, 400_000);
+
+        rig.say(rig.settings.layout().proposer(1), new Heartbeat(ProposerRig.LOG, new Ballot(90, 1, 7), 0));
+        rig.pass(1_000 * MILLI);
+
+        assertThat(rig.messages(Prepare.class)).extracting(Prepare::ballot).containsOnly(lost);
+    }
+
+    @Test
+    void aLeaderThatOnlyProposersHearIsReplaced() {
+        ProposerRig rig = new ProposerRig(three());
+        for (int i = 0; i < 9; i++) {
+            rig.beacons(OTHER, 400_000);
+            rig.say(rig.settings.layout().proposer(1), new Heartbeat(ProposerRig.LOG, OTHER, 0));
+            rig.pass(50 * MILLI);
+        }
+        assertThat(rig.state()).isEqualTo(Proposer.State.CANDIDATE);
+    }
+
+    @Test
     void aCandidateRepeatsTheSameBallotAndGivesUpAfterABound() {
         ProposerRig rig = new ProposerRig(three());
         Ballot ballot = rig.campaign();
