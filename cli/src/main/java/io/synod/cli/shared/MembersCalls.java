@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -23,7 +24,8 @@ public final class MembersCalls {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
     private static final Duration LOOK_MAX = Duration.ofSeconds(2);
     private static final long LOOK_MILLIS = 100;
-    private static final List<Integer> REFUSED = List.of(401, 403, 409);
+    private static final int CONFLICT = 409;
+    private static final List<Integer> REFUSED = List.of(401, 403, CONFLICT);
 
     private final ServiceCalls calls;
     private final long endNanos;
@@ -112,7 +114,7 @@ public final class MembersCalls {
     }
 
     /**
-     * Makes a change, and waits until it is complete.
+     * Makes a change, and waits until it is complete. If the leader changes meanwhile, the next leader is asked.
      *
      * @param request as the service takes it ({@code put}, {@code remove}, {@code phase1}, {@code phase2}); null for what is not given
      * @return who belongs to the cluster then
@@ -127,13 +129,29 @@ public final class MembersCalls {
         });
         awaitComplete();
         while (true) {
-            JsonNode members = await(propose(body.toString()));
+            OptionalInt proposed = propose(body.toString());
+            if (proposed.isEmpty()) {
+                awaitNextLeader();
+                continue;
+            }
+            JsonNode members = await(proposed.getAsInt());
             // Without an answer it was lost with its leader, before anybody decided on it.
             if (members != null) {
                 requireDone(request, members);
                 return members;
             }
         }
+    }
+
+    private void awaitNextLeader() {
+        if (isLate()) {
+            throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: the leader changed; try again");
+        }
+        awaitComplete();
+    }
+
+    private boolean isLate() {
+        return System.nanoTime() - endNanos > 0;
     }
 
     /** Waits until no change is under way, and returns who belongs to the cluster. */
@@ -158,15 +176,19 @@ public final class MembersCalls {
         }
     }
 
-    private int propose(String request) {
+    /** Returns the number of the proposed membership; empty if nothing was proposed because the leadership has ended. */
+    private OptionalInt propose(String request) {
         Rest rest = leads(look()) ? leader : null;
         if (rest == null) {
-            throw new CommandFailure(ExitStatus.UNREACHABLE, "no proposer leads; 'synod status' says why");
+            return OptionalInt.empty();
         }
         try {
             Rest.Answer answer = rest.post(PATH, request, ANSWER_MAX);
             if (answer.isOk()) {
-                return answer.body().path("number").asInt(0);
+                return OptionalInt.of(answer.body().path("number").asInt(0));
+            }
+            if (answer.status() == CONFLICT && hasSteppedDown(rest)) {
+                return OptionalInt.empty();
             }
             throw new CommandFailure(REFUSED.contains(answer.status()) ? ExitStatus.REFUSED
                     : answer.status() == 400 ? ExitStatus.USAGE : ExitStatus.FAILED, answer.problem());
@@ -174,6 +196,11 @@ public final class MembersCalls {
             throw new CommandFailure(ExitStatus.UNKNOWN,
                     rest.name() + " did not answer: 'synod members' says whether it was done", e);
         }
+    }
+
+    private static boolean hasSteppedDown(Rest proposer) {
+        JsonNode view = look(proposer);
+        return view != null && !leads(view);
     }
 
     /** Waits until a leader waits for nothing more; returns null if it does not know of a membership that was proposed. */
@@ -184,7 +211,7 @@ public final class MembersCalls {
             if (waitsFor.isEmpty()) {
                 return view.path("number").asInt(0) < number ? null : view;
             }
-            if (System.nanoTime() - endNanos > 0) {
+            if (isLate()) {
                 throw number == 0 ? new CommandFailure(ExitStatus.REFUSED, "nothing was changed: " + waitsFor)
                         : new CommandFailure(ExitStatus.UNKNOWN, "not complete yet: " + waitsFor
                                 + "; 'synod members' says how it stands, and the same command goes on with it");

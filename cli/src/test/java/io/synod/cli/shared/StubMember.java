@@ -1,5 +1,6 @@
 package io.synod.cli.shared;
 
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.synod.protocol.NodeType;
 import java.io.IOException;
@@ -46,6 +47,11 @@ public final class StubMember implements AutoCloseable {
         at("/cluster/quorums").put("acceptors", members.length).put("phase1", members.length / 2 + 1).put("phase2",
                 members.length / 2 + 1);
         return this;
+    }
+
+    /** Lets a handler answer the requests to one path. */
+    void serve(String path, HttpHandler handler) {
+        server.createContext(path, handler);
     }
 
     public String http() {

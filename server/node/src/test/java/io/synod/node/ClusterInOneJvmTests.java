@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.node.acceptor.Rejoins;
 import io.synod.node.learner.LearnerPart;
+import io.synod.node.problem.ProblemException;
 import io.synod.node.proposer.MemberCalls;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
@@ -110,27 +111,41 @@ class ClusterInOneJvmTests {
     void anOperatorRemovesAReplicaAndTrimsWithoutIt() throws Exception {
         try (InProcessCluster cluster = new InProcessCluster(directory, REPLICAS)) {
             cluster.submit(100);
-            // A replica may still name a candidate that has lost the first election.
-            until(() -> leaderAt(cluster, 0) >= 0 && leaderAt(cluster, 0) == leaderAt(cluster, 1)
-                    && leaderAt(cluster, 0) == leaderAt(cluster, 2));
-            int leader = leaderAt(cluster, 0);
-            MemberCalls members = cluster.node("replica-" + leader).proposer().members();
-            String removed = "replica-" + (leader + 1) % 3;
 
-            int number = members.change(null, removed, null, null, null, _ -> {}).number();
-            until(() -> members.members().number() == number && members.members().waitsFor() == null);
-            cluster.stop(removed);
+            until(() -> tryToRemoveReplica2(cluster));
+            cluster.stop("replica-2");
             cluster.submit(100);
 
-            assertThat(cluster.read("replica-" + leader)).isEqualTo(cluster.submitted());
-            LearnerPart learner = cluster.node("replica-" + leader).learner();
+            assertThat(cluster.node("replica-0").proposer().members().members().acceptors())
+                    .extracting(MemberCalls.One::node).containsExactly("replica-0", "replica-1");
+            assertThat(cluster.read("replica-0")).isEqualTo(cluster.submitted());
+            LearnerPart learner = cluster.node("replica-0").learner();
             long last = learner.log().last();
             assertThat(learner.trims().trim(String.valueOf(last), null, _ -> {}).instance()).isEqualTo(last);
-            until(() -> cluster.acceptor("replica-" + leader).trimPoint() >= last);
+            until(() -> cluster.acceptor("replica-0").trimPoint() >= last);
         }
     }
 
-    private static int leaderAt(InProcessCluster cluster, int replica) {
-        return cluster.node("replica-" + replica).proposer().members().members().leader();
+    /**
+     * Asks whoever leads now for the removal, and returns whether the removal is complete. A busy host can cause an
+     * election at any time, which may refuse or lose the request.
+     */
+    private static boolean tryToRemoveReplica2(InProcessCluster cluster) throws InterruptedException {
+        for (int id = 0; id < 3; id++) {
+            MemberCalls calls = cluster.node("replica-" + id).proposer().members();
+            MemberCalls.Members members = calls.members();
+            if (!members.leads() || members.waitsFor() != null) {
+                continue;
+            }
+            if (members.number() > 1) {
+                return true;
+            }
+            try {
+                calls.change(null, "replica-2", null, null, null, _ -> {});
+            } catch (ProblemException e) {
+                assertThat(e).hasMessageFindingMatch("no proposer leads|leads: ask it|not decided yet");
+            }
+        }
+        return false;
     }
 }
