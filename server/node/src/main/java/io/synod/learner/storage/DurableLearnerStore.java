@@ -267,7 +267,7 @@ public final class DurableLearnerStore implements LearnerStore {
     }
 
     private void run() {
-        long begunNanos = System.nanoTime() - pace.littleNanos();
+        long begunNanos = System.nanoTime() - Pace.LITTLE_NANOS;
         while (true) {
             if (failure != null || handed.isEmpty()) {
                 if (ending) {
@@ -281,7 +281,7 @@ public final class DurableLearnerStore implements LearnerStore {
             long waitNanos = begunNanos + paceNanos - System.nanoTime();
             if (waitNanos > 0 && !ending && records.stored() >= awaitedInstance.get()) {
                 // The pace depends on what waits, so it is computed again from time to time.
-                LockSupport.parkNanos(this, Math.min(waitNanos, pace.littleNanos()));
+                LockSupport.parkNanos(this, Math.min(waitNanos, Pace.LITTLE_NANOS));
                 continue;
             }
             begunNanos = System.nanoTime();

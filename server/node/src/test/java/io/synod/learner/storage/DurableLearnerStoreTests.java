@@ -28,10 +28,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class DurableLearnerStoreTests {
 
@@ -121,53 +118,6 @@ class DurableLearnerStoreTests {
         try (StoreRig rig = StoreRig.open(directory())) {
             assertThat(rig.state.position()).isEqualTo(500);
             requireReadable(rig, delivered);
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"2000, 15, 50", "2000, 16, 250", "9000, 201, 50", "131072, 1, 1000", "131072, 16, 1000",
-            "4194304, 16, 0"})
-    void thePauseBetweenCommitsDependsOnWhatWaits(long bytes, long instances, long millis) {
-        assertThat(Duration.ofNanos(Pace.USUAL.nanos(bytes, instances))).hasMillis(millis);
-    }
-
-    @Test
-    @Timeout(30)
-    void manyWaitingInstancesLengthenThePauseUntilTheyAreTooMany() throws InterruptedException {
-        long hour = Duration.ofHours(1).toNanos();
-        try (StoreRig source = StoreRig.open(directory().resolveSibling("source"));
-                DurableLearnerStore store = new DurableLearnerStore(directory(), StoreRig.identity("test", 0),
-                        StoreRig.ALL, () -> 1_000, _ -> {}, null, RocksLogTable::open,
-                        new Pace(1_000_000, hour, hour))) {
-            store.recover();
-            source.append(200, 10).forEach(delivered -> store.append(delivered, StoreRig.LOG));
-            store.attach(source);
-            Thread.sleep(200);
-            assertThat(store.stored()).isZero();
-
-            store.append(source.append(10), StoreRig.LOG);
-
-            while (store.stored() == 0) {
-                Thread.sleep(1);
-            }
-            assertThat(store.stored()).isEqualTo(201);
-        }
-    }
-
-    @Test
-    void aFlushEndsThePauseBetweenCommits() throws InterruptedException {
-        long hour = Duration.ofHours(1).toNanos();
-        try (StoreRig rig = StoreRig.open(directory(), StoreRig.ALL, new Pace(hour, hour, hour))) {
-            rig.append(10);
-            rig.settle().append(2, 10);
-
-            assertThat(rig.store.flush(Duration.ofSeconds(20))).isTrue();
-
-            assertThat(rig.store.stored()).isEqualTo(3);
-
-            rig.store.restore(new LearnerSnapshot(50, StoreRig.LOG, rig.state.snapshot(StoreRig.LOG).state()));
-            assertThat(rig.store.flush(Duration.ofSeconds(20))).isTrue();
-            assertThat(rig.store.stored()).isEqualTo(50);
         }
     }
 

@@ -81,8 +81,7 @@ final class StoreRig implements StoreReports, AutoCloseable {
 
     /** Opens a store that hardly waits between its commits, for tests that settle it again and again. */
     static StoreRig openQuick(Path directory, Retention retention) {
-        long nanos = TimeUnit.MILLISECONDS.toNanos(2);
-        return open(directory, retention, new Pace(nanos, nanos, nanos));
+        return open(directory, retention, (_, _) -> TimeUnit.MILLISECONDS.toNanos(2));
     }
 
     static StoreRig open(Path directory, Retention retention, Pace pace) {
