@@ -30,8 +30,8 @@ import picocli.CommandLine.Spec;
                 + "decided. For a learner, that is the last delivered instance. For an acceptor it also shows the "
                 + "number of stored instances.",
         "The exit status is 0 if there is a leader and all processes run and do their work, even if a learner is "
-                + "behind. It is 5 if no process runs, and 1 otherwise. With --ready it is 0 if the cluster takes "
-                + "values, and 1 if not."
+                + "behind. It is 5 if no process runs or answers, and 1 otherwise. With --ready it is 0 if the "
+                + "cluster takes values, and 1 if not."
 })
 public final class StatusCommand implements Callable<Integer> {
 
