@@ -133,12 +133,12 @@ final class Election {
     /** Records another proposer's heartbeat. */
     void onHeartbeat(Ballot ballot, long nowNanos) {
         onBallot(ballot);
-        if (ballot.isAbove(leader)) {
-            // The newest beacons may be older than this leader's election. Later heartbeats must not extend the wait,
-            // because a leader that no acceptor hears has to be replaced.
-            rivalSeenNanos = nowNanos;
-        }
         if (ballot.compareTo(leader) >= 0 || !Time.within(leaderHeardNanos, nowNanos, timeoutNanos)) {
+            if (!ballot.equals(leader)) {
+                // The newest beacons may be older than this leader's election. Later heartbeats must not extend the
+                // wait, because a leader that no acceptor hears has to be replaced.
+                rivalSeenNanos = nowNanos;
+            }
             leader = ballot;
             leaderHeardNanos = nowNanos;
             backoffs = 0;

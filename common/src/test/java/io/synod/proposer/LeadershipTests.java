@@ -16,6 +16,8 @@ import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.Prepare;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a proposer asks for leadership and gives it up: L1, F07, F10. */
 class LeadershipTests {
@@ -76,13 +78,18 @@ class LeadershipTests {
         assertThat(rig.messages(Prepare.class)).isNotEmpty();
     }
 
-    @Test
-    void aNewLeaderIsNotPreemptedBecauseOfBeaconsFromBeforeItsElection() {
+    /** The leader of a new log may have a lower ballot than the last leader of the former log. */
+    @ParameterizedTest
+    @ValueSource(ints = {11, 1})
+    void aNewLeaderIsNotPreemptedBecauseOfBeaconsFromBeforeItsElection(int round) {
         ProposerRig rig = new ProposerRig(three());
+        rig.beacons(OTHER, 0);
+        rig.say(rig.settings.layout().proposer(1), new Heartbeat(ProposerRig.LOG, OTHER, 0));
+        rig.pass(400 * MILLI);
         rig.beacons(OTHER, 400_000);
         rig.round();
 
-        rig.say(rig.settings.layout().proposer(1), new Heartbeat(ProposerRig.LOG, new Ballot(11, 1, 7), 0));
+        rig.say(rig.settings.layout().proposer(1), new Heartbeat(ProposerRig.LOG, new Ballot(round, 1, 8), 0));
         rig.pass(1_000 * MILLI);
 
         assertThat(rig.messages(Prepare.class)).isEmpty();
