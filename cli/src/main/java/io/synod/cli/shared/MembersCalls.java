@@ -128,30 +128,26 @@ public final class MembersCalls {
             }
         });
         awaitComplete();
+        int number = 0;
         while (true) {
-            OptionalInt proposed = propose(body.toString());
-            if (proposed.isEmpty()) {
-                awaitNextLeader();
-                continue;
-            }
-            JsonNode members = await(proposed.getAsInt());
-            // Without an answer it was lost with its leader, before anybody decided on it.
-            if (members != null) {
+            // A proposal that seemed lost with its leader may still be decided by a later leader, so its number is kept.
+            number = propose(body.toString()).orElse(number);
+            JsonNode members = await(number);
+            if (number > 0 && members != null) {
                 requireDone(request, members);
                 return members;
             }
+            requireTimeLeft(number, "the leader changed or was busy");
         }
     }
 
-    private void awaitNextLeader() {
-        if (isLate()) {
-            throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: the leader changed; try again");
+    /** @param number the number of the proposed membership; 0 if nothing was proposed */
+    private void requireTimeLeft(int number, String obstacle) {
+        if (System.nanoTime() - endNanos > 0) {
+            throw number == 0 ? new CommandFailure(ExitStatus.REFUSED, "nothing was changed: " + obstacle)
+                    : new CommandFailure(ExitStatus.UNKNOWN, "not complete yet: " + obstacle
+                            + "; 'synod members' says how it stands, and the same command goes on with it");
         }
-        awaitComplete();
-    }
-
-    private boolean isLate() {
-        return System.nanoTime() - endNanos > 0;
     }
 
     /** Waits until no change is under way, and returns who belongs to the cluster. */
@@ -176,9 +172,9 @@ public final class MembersCalls {
         }
     }
 
-    /** Returns the number of the proposed membership; empty if nothing was proposed because the leadership has ended. */
+    /** Returns the number of the proposed membership; empty if no leader takes a change at the moment. */
     private OptionalInt propose(String request) {
-        Rest rest = leads(look()) ? leader : null;
+        Rest rest = takesChanges(look()) ? leader : null;
         if (rest == null) {
             return OptionalInt.empty();
         }
@@ -187,7 +183,7 @@ public final class MembersCalls {
             if (answer.isOk()) {
                 return OptionalInt.of(answer.body().path("number").asInt(0));
             }
-            if (answer.status() == CONFLICT && hasSteppedDown(rest)) {
+            if (answer.status() == CONFLICT && !takesChanges(look(rest))) {
                 return OptionalInt.empty();
             }
             throw new CommandFailure(REFUSED.contains(answer.status()) ? ExitStatus.REFUSED
@@ -198,9 +194,8 @@ public final class MembersCalls {
         }
     }
 
-    private static boolean hasSteppedDown(Rest proposer) {
-        JsonNode view = look(proposer);
-        return view != null && !leads(view);
+    private static boolean takesChanges(@Nullable JsonNode view) {
+        return view != null && leads(view) && view.path("waitsFor").asString("").isEmpty();
     }
 
     /** Waits until a leader waits for nothing more; returns null if it does not know of a membership that was proposed. */
@@ -211,11 +206,7 @@ public final class MembersCalls {
             if (waitsFor.isEmpty()) {
                 return view.path("number").asInt(0) < number ? null : view;
             }
-            if (isLate()) {
-                throw number == 0 ? new CommandFailure(ExitStatus.REFUSED, "nothing was changed: " + waitsFor)
-                        : new CommandFailure(ExitStatus.UNKNOWN, "not complete yet: " + waitsFor
-                                + "; 'synod members' says how it stands, and the same command goes on with it");
-            }
+            requireTimeLeft(number, waitsFor);
             progress.accept(waitsFor);
             try {
                 TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);

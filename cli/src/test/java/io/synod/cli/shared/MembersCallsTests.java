@@ -28,14 +28,17 @@ class MembersCallsTests {
     private static final int NOBODY = -1;
     private static final Duration AMPLE = Duration.ofSeconds(30);
 
-    /** The answer to a request for a change, and the proposer that leads from then on. */
-    private record Refusal(int status, String detail, int nextLeader) {}
+    /** The answer to a request for a change, and what happens in the cluster meanwhile. */
+    private record Reply(int status, String detail, Runnable meanwhile) {}
 
     private final StubMember zero = new StubMember(0);
     private final StubMember one = new StubMember(1);
-    private final Queue<Refusal> refusals = new ConcurrentLinkedQueue<>();
+    private final Queue<Reply> replies = new ConcurrentLinkedQueue<>();
     private final List<Integer> asked = new CopyOnWriteArrayList<>();
+    /** What happens in the cluster after each of the leader's next views of the members. */
+    private final Queue<Runnable> afterViews = new ConcurrentLinkedQueue<>();
     private volatile int leader;
+    private volatile String waitsFor = "";
     private volatile int number = 1;
 
     MembersCallsTests() throws IOException {}
@@ -55,15 +58,17 @@ class MembersCallsTests {
     private void answer(int proposer, HttpExchange exchange) throws IOException {
         if (exchange.getRequestMethod().equals("POST")) {
             asked.add(proposer);
-            Refusal refusal = refusals.poll();
-            if (refusal != null) {
-                leader = refusal.nextLeader();
-                send(exchange, refusal.status(), "{\"detail\":\"" + refusal.detail() + "\"}");
-                return;
-            }
-            number = 2;
+            Reply reply = replies.isEmpty() ? new Reply(200, "", () -> number = 2) : replies.remove();
+            reply.meanwhile().run();
+            send(exchange, reply.status(), "{\"number\":2,\"detail\":\"%s\"}".formatted(reply.detail()));
+            return;
         }
-        send(exchange, 200, "{\"number\":" + number + ",\"leads\":" + (leader == proposer) + "}");
+        String view =
+                "{\"number\":%d,\"leads\":%b,\"waitsFor\":\"%s\"}".formatted(number, leader == proposer, waitsFor);
+        if (leader == proposer && !afterViews.isEmpty()) {
+            afterViews.remove().run();
+        }
+        send(exchange, 200, view);
     }
 
     private static void send(HttpExchange exchange, int status, String json) throws IOException {
@@ -80,7 +85,10 @@ class MembersCallsTests {
                 ClusterFile.of("paxos.cluster.name=orders\npaxos.cluster.replicas=" + zero.udp() + "," + one.udp());
         Map<String, @Nullable Object> request = new HashMap<>();
         request.put("remove", "replica-2");
-        return new MembersCalls(cluster, ServiceCalls.plain(), deadline, _ -> leader = 1).change(request)
+        return new MembersCalls(cluster, ServiceCalls.plain(), deadline, _ -> {
+            leader = 1;
+            waitsFor = "";
+        }).change(request)
                 .path("number").asInt();
     }
 
@@ -92,7 +100,7 @@ class MembersCallsTests {
 
     @Test
     void theNextLeaderIsAsked() {
-        refusals.add(new Refusal(409, "proposer 1 leads: ask it", 1));
+        replies.add(new Reply(409, "proposer 1 leads: ask it", () -> leader = 1));
 
         assertThat(change(AMPLE)).isEqualTo(2);
         assertThat(asked).containsExactly(0, 1);
@@ -100,29 +108,72 @@ class MembersCallsTests {
 
     @Test
     void anElectionIsWaitedFor() {
-        refusals.add(new Refusal(409, "no proposer leads", NOBODY));
+        replies.add(new Reply(409, "no proposer leads", () -> leader = NOBODY));
 
         assertThat(change(AMPLE)).isEqualTo(2);
         assertThat(asked).containsExactly(0, 1);
     }
 
     @Test
+    void anElectionJustBeforeTheRequestIsWaitedFor() {
+        afterViews.add(() -> leader = NOBODY);
+
+        assertThat(change(AMPLE)).isEqualTo(2);
+        assertThat(asked).containsExactly(1);
+    }
+
+    @Test
+    void aLeaderThatIsStillRecoveringIsWaitedFor() {
+        replies.add(new Reply(409, "the last change is not complete", () -> waitsFor = "a decision"));
+
+        assertThat(change(AMPLE)).isEqualTo(2);
+    }
+
+    @Test
+    void aLostProposalIsRepeated() {
+        replies.add(new Reply(200, "", () -> leader = 1));
+
+        assertThat(change(AMPLE)).isEqualTo(2);
+        assertThat(asked).containsExactly(0, 1);
+    }
+
+    @Test
+    void aLostProposalThatALaterLeaderDecidesIsNotRepeated() {
+        replies.add(new Reply(200, "", () -> leader = 1));
+        replies.add(new Reply(409, "proposer 0 leads: ask it", () -> {
+            leader = 0;
+            number = 2;
+        }));
+
+        assertThat(change(AMPLE)).isEqualTo(2);
+        assertThat(asked).containsExactly(0, 1);
+    }
+
+    @Test
+    void aLostProposalHasAnUnknownOutcomeAfterTheDeadline() {
+        replies.add(new Reply(200, "", () -> leader = 1));
+
+        assertThatThrownBy(() -> change(Duration.ZERO)).isInstanceOfSatisfying(CommandFailure.class,
+                failure -> assertThat(failure.status()).isEqualTo(ExitStatus.UNKNOWN));
+    }
+
+    @Test
     void aRefusalOfTheLeaderIsFinal() {
-        refusals.add(new Refusal(409, "2 learners must stay", 0));
+        replies.add(new Reply(409, "2 learners must stay", () -> leader = 0));
 
         assertRefusedAtOnce(AMPLE, "2 learners must stay");
     }
 
     @Test
     void aRefusedTokenIsFinalWhoeverLeads() {
-        refusals.add(new Refusal(403, "only an operator may", 1));
+        replies.add(new Reply(403, "only an operator may", () -> leader = 1));
 
         assertRefusedAtOnce(AMPLE, "only an operator may");
     }
 
     @Test
     void nobodyElseIsAskedAfterTheDeadline() {
-        refusals.add(new Refusal(409, "proposer 1 leads: ask it", 1));
+        replies.add(new Reply(409, "proposer 1 leads: ask it", () -> leader = 1));
 
         assertRefusedAtOnce(Duration.ZERO, "nothing was changed: the leader changed");
     }

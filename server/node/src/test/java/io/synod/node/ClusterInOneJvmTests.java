@@ -107,6 +107,7 @@ class ClusterInOneJvmTests {
         }
     }
 
+    /** The removed replica leads in about a third of the runs. */
     @Test
     void anOperatorRemovesAReplicaAndTrimsWithoutIt() throws Exception {
         try (InProcessCluster cluster = new InProcessCluster(directory, REPLICAS)) {
