@@ -20,4 +20,12 @@ public record ValueKey(Bytes key, Digest digest, Digest value) {
         AtomicAppend append = AtomicAppend.read(value);
         return new ValueKey(key, Digest.of(QuotedKey.bare(key)), append == null ? Digest.of(value) : append.identity());
     }
+
+    /**
+     * Returns whether the key only stands in for an idempotency key, in an append that has none. Two such appends are
+     * never the same append, even if their keys and their bytes are equal.
+     */
+    public boolean isStandIn() {
+        return value.equals(Digest.NONE);
+    }
 }

@@ -8,13 +8,11 @@ import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.StreamLimits;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 public final class ConditionalAppends {
 
     /**
-     * The first byte of a generated key. An append gets a generated key if it has no idempotency key. Users' keys are
-     * printable, so they cannot collide with a generated key.
+     * The stand-in key of every append that has no idempotency key. It identifies nothing: such an append is known only
+     * by its number in its session. Users' keys are printable, so none of them equals this key.
      */
-    private static final byte NO_KEY = 2;
+    private static final Bytes NO_KEY = Bytes.wrap(new byte[] {2});
 
     /**
      * After an append is decided, the client assumes for this long that the log's id has not changed. A restore from a
@@ -57,7 +55,6 @@ public final class ConditionalAppends {
     private final Supplier<? extends List<? extends StreamCalls>> learners;
     private final Supplier<LogId> presentLog;
     private final long deadlineNanos;
-    private final AtomicLong numbers = new AtomicLong();
 
     /**
      * The log that is known to support streams, as confirmed by learners; null before the first confirmation. It is
@@ -158,9 +155,7 @@ public final class ConditionalAppends {
     private void attempt(AtomicAppend append, @Nullable Bytes key, LogId log, long endNanos,
             Consumer<AppendOutcome> outcome)
             throws InterruptedException {
-        Bytes named = key != null ? key : Bytes
-                .wrap(ByteBuffer.allocate(1 + Long.BYTES).put(NO_KEY).putLong(numbers.incrementAndGet()).array());
-        submitter.submit(append.toBytes(), named, result -> {
+        submitter.submit(append.toBytes(), key != null ? key : NO_KEY, result -> {
             if (isConflict(result)) {
                 explainSoon(append, key, log, endNanos, outcome);
             } else {

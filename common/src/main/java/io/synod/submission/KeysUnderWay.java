@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 /**
  * Tracks each submitted value that has an idempotency key and no outcome yet. A later request with the same key and the
  * same value gets the outcome of the first request. A later request with the same key and a different value is refused.
- * Only the event loop's thread may use this class.
+ * An append with a {@linkplain ValueKey#isStandIn stand-in key} shares its outcome with no other request. Only the
+ * event loop's thread may use this class.
  */
 final class KeysUnderWay {
 
@@ -26,7 +27,7 @@ final class KeysUnderWay {
      * The request shares the outstanding value's outcome if the two values are equal, and is refused if they differ.
      */
     boolean join(ValueKey key, Consumer<ValueOutcome> outcome) {
-        Value first = byKey.get(key.digest());
+        Value first = key.isStandIn() ? null : byKey.get(key.digest());
         if (first == null) {
             return false;
         }
@@ -38,11 +39,13 @@ final class KeysUnderWay {
         return true;
     }
 
-    /** Starts to track a submitted value. No other outstanding value may have the same key. */
+    /** Starts to track a submitted value. No other outstanding value may have the same idempotency key. */
     void begin(long serial, ValueKey key, Consumer<ValueOutcome> outcome) {
         Value value = new Value(key, new ArrayList<>(List.of(outcome)));
         bySerial.put(serial, value);
-        byKey.put(key.digest(), value);
+        if (!key.isStandIn()) {
+            byKey.put(key.digest(), value);
+        }
     }
 
     /** Completes every waiting request with the given outcome. */
@@ -61,7 +64,7 @@ final class KeysUnderWay {
         if (value == null) {
             return false;
         }
-        byKey.remove(value.key().digest());
+        byKey.remove(value.key().digest(), value);
         value.outcomes().forEach(waiting -> waiting.accept(outcome));
         return true;
     }

@@ -111,10 +111,9 @@ class ConditionalAppendsTests {
     }
 
     @Test
-    void appendsThatHoldAskLearnersOnlyOnceAndEachHasAKeyOfItsOwn() throws InterruptedException {
+    void appendsThatHoldAskLearnersOnlyOnce() throws InterruptedException {
         assertThat(List.of(submit(null, DECIDED), submit(null, DECIDED))).containsOnly(HELD);
         assertThat(learner.levelsAsked).isOne();
-        assertThat(keys).doesNotHaveDuplicates();
     }
 
     @Test

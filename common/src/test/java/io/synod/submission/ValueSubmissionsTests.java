@@ -8,12 +8,16 @@ import io.synod.client.ClientSettings;
 import io.synod.client.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.stream.AppendFindings;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Labels;
 import io.synod.runtime.DatagramHandler;
 import io.synod.runtime.EventLoop;
 import io.synod.runtime.Node;
@@ -130,6 +134,43 @@ class ValueSubmissionsTests {
                 "0+1 " + new ValueOutcome.Decided(client.logId(), 42, 7),
                 "2+1 " + new ValueOutcome.Decided(client.logId(), 42, 8));
         loop.stop();
+    }
+
+    /** The servlet and the WebSocket of a service are two such doors. */
+    @Test
+    void appendsWithoutAKeyThatComeThroughTwoDoorsGetOneOutcomeEach() throws Exception {
+        EventLoop loop = start();
+        CompletableFuture<AppendOutcome> alice = appendThroughANewDoor("alice");
+        CompletableFuture<AppendOutcome> bob = appendThroughANewDoor("bob");
+        loop.call((_, _) -> {
+            submissions.accept(new ClientOutput.Decided(0, 1, 1, 4, 0, 0));
+            submissions.accept(new ClientOutput.Decided(0, 2, 1, 5, 0, 0));
+            return 0;
+        }).get(10, TimeUnit.SECONDS);
+        assertThat(List.of(alice.get(10, TimeUnit.SECONDS), bob.get(10, TimeUnit.SECONDS))).containsExactly(
+                new AppendOutcome.Submitted(new ValueOutcome.Decided(client.logId(), 4, 0)),
+                new AppendOutcome.Submitted(new ValueOutcome.Decided(client.logId(), 5, 0)));
+        loop.stop();
+    }
+
+    private CompletableFuture<AppendOutcome> appendThroughANewDoor(String value) throws InterruptedException {
+        StreamCalls learner = new StreamCalls() {
+            @Override
+            public int streamLevel() {
+                return Levels.LINKS;
+            }
+
+            @Override
+            public AppendFindings check(LogId log, AtomicAppend append) {
+                throw new AssertionError("no append was refused");
+            }
+        };
+        AtomicAppend append = AtomicAppend.of(false, List.of(new AtomicAppend.Value(Labels.NONE, Bytes.ofUtf8(value))),
+                List.of(), List.of());
+        CompletableFuture<AppendOutcome> outcome = new CompletableFuture<>();
+        new ConditionalAppends(submissions::submit, () -> List.of(learner), () -> LogId.UNKNOWN, 0)
+                .submit(append, null, LogId.UNKNOWN, outcome::complete);
+        return outcome;
     }
 
     /** Nobody would ever say what became of them. */
