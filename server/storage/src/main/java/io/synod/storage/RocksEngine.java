@@ -1,5 +1,6 @@
 package io.synod.storage;
 
+import io.synod.logging.Logger;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import java.io.IOException;
@@ -69,6 +70,8 @@ public final class RocksEngine implements AutoCloseable {
     private enum Purpose {
         MAKE, USE, READ
     }
+
+    private static final Logger logger = Logger.of(RocksEngine.class);
 
     private static final int LOGS_RECYCLED = 2;
     /** A sorted file is written out in steps of this size, so that its final sync does not hold up commits. */
@@ -272,6 +275,7 @@ public final class RocksEngine implements AutoCloseable {
                 flushIfLarge(family(0), 0);
             } catch (RocksDBException e) {
                 // This commit is durable all the same. If the engine has failed, the next commit reports the cause.
+                logger.warn("RocksDB could not begin its next log file in {}: {}", db.getName(), e.toString());
             }
         }
     }
@@ -324,6 +328,7 @@ public final class RocksEngine implements AutoCloseable {
             db.flush(wait, families);
         } catch (RocksDBException e) {
             // The log of writes still holds every record.
+            logger.warn("RocksDB could not write its sorted files in {}: {}", db.getName(), e.toString());
         }
     }
 

@@ -3,6 +3,7 @@ package io.synod.acceptor.storage;
 import io.synod.acceptor.AcceptedPages;
 import io.synod.acceptor.AcceptorRecovery;
 import io.synod.acceptor.AcceptorWrite;
+import io.synod.logging.Logger;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.StorageId;
@@ -27,6 +28,8 @@ import org.rocksdb.WriteBatch;
  * rest of the state ({@link StateRecords}).
  */
 final class RocksTable implements AcceptorTable {
+
+    private static final Logger logger = Logger.of(RocksTable.class);
 
     private static final byte[] ACCEPTED = {'a', 'c', 'c', 'e', 'p', 't', 'e', 'd'};
     private static final int VALUE_BUFFER_BYTES = 1 << 16;
@@ -212,6 +215,7 @@ final class RocksTable implements AcceptorTable {
             engine.flushIfLarge(accepted, FLUSH_BYTES_MIN);
         } catch (RocksDBException e) {
             // The range is already deleted, so compaction frees the space later.
+            logger.warn("The space of the instances up to {} could not be freed yet: {}", trimPoint, e.toString());
         }
     }
 

@@ -116,8 +116,6 @@ final class IndexTable implements AutoCloseable {
             for (iterator.seek(key(SEGMENT, 0)); isAt(iterator, SEGMENT); iterator.next()) {
                 segments.add(ByteBuffer.wrap(iterator.key()).getLong(1));
             }
-        }
-        try (RocksIterator iterator = db.newIterator()) {
             Set<Long> damaged = new HashSet<>();
             var unused = gather(iterator, DAMAGED, 0, Long.MAX_VALUE, damaged);
             hasDamaged = !damaged.isEmpty();
@@ -131,8 +129,21 @@ final class IndexTable implements AutoCloseable {
         return ByteBuffer.allocate(HEAD_BYTES).put(kind).putLong(instance).array();
     }
 
-    private static boolean isAt(RocksIterator iterator, byte kind) {
-        return iterator.isValid() && iterator.key()[0] == kind;
+    /**
+     * Returns the key at which an iterator stands, or null at the end of the table. RocksDB also makes an iterator
+     * invalid when a block cannot be read, and only the iterator's status tells that failure from the end.
+     */
+    private static byte @Nullable [] keyAt(RocksIterator iterator) throws RocksDBException {
+        if (iterator.isValid()) {
+            return iterator.key();
+        }
+        iterator.status();
+        return null;
+    }
+
+    private static boolean isAt(RocksIterator iterator, byte kind) throws RocksDBException {
+        byte[] key = keyAt(iterator);
+        return key != null && key[0] == kind;
     }
 
     private static ByteBuffer start(long segment, Bytes name, int more) {
@@ -296,18 +307,14 @@ final class IndexTable implements AutoCloseable {
 
     /** Returns the instance of the entry at which an iterator is; 0 unless that entry's key begins so. */
     private static long instanceAt(RocksIterator iterator, byte[] start) throws RocksDBException {
-        if (!iterator.isValid()) {
-            iterator.status();
-            return 0;
-        }
-        byte[] key = iterator.key();
-        return key.length > start.length && Arrays.equals(key, 0, start.length, start, 0, start.length)
+        byte[] key = keyAt(iterator);
+        return key != null && key.length > start.length && Arrays.equals(key, 0, start.length, start, 0, start.length)
                 ? ByteBuffer.wrap(key).getLong(key.length - Long.BYTES) : 0;
     }
 
     /** Returns the totals before the first instance from one on that has any; null if there are none. */
     @Nullable
-    Totals totalsFrom(long instance) {
+    Totals totalsFrom(long instance) throws RocksDBException {
         try (RocksIterator iterator = db.newIterator()) {
             iterator.seek(key(TOTALS, instance));
             if (!isAt(iterator, TOTALS)) {

@@ -92,17 +92,21 @@ public final class StreamIndex implements AutoCloseable {
 
     private void run() {
         Path place = Objects.requireNonNull(directory);
+        boolean hasFailedBefore = false;
         while (!closed) {
             try {
                 follow(place);
             } catch (RocksDBException | IOException | RuntimeException e) {
-                logger.warn(
-                        "The index of streams in {} has failed, and will be rebuilt "
-                                + "in a minute. Until then readers search the log: {}",
-                        place, e.toString());
+                logger.warn("The index of streams in {} has failed, and will be rebuilt {}. "
+                        + "Until it is ready, readers search the log: {}",
+                        place, hasFailedBefore ? "in a minute" : "now", e.toString());
                 isDamaged = true;
                 closeTable();
-                LockSupport.parkNanos(this, RETRY_NANOS);
+                // Rebuilding cures a damaged file. A failure that returns has another cause, such as a full disk.
+                if (hasFailedBefore) {
+                    LockSupport.parkNanos(this, RETRY_NANOS);
+                }
+                hasFailedBefore = true;
             }
         }
         closeTable();

@@ -3,6 +3,7 @@ package io.synod.learner.storage;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.storage.Retention.Mark;
+import io.synod.logging.Logger;
 import io.synod.protocol.LogId;
 import io.synod.storage.RocksEngine;
 import io.synod.storage.StoreIdentity;
@@ -26,6 +27,8 @@ import org.rocksdb.WriteBatch;
  * has the rest ({@link LogRecords}).
  */
 final class RocksLogTable implements LogTable {
+
+    private static final Logger logger = Logger.of(RocksLogTable.class);
 
     private static final byte[] LOG_FAMILY = "log".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] SNAPSHOTS_FAMILY = "snapshots".getBytes(StandardCharsets.US_ASCII);
@@ -139,6 +142,8 @@ final class RocksLogTable implements LogTable {
         try (RocksIterator iterator = db.newIterator(log, once)) {
             // Cut instances stay in the engine until a whole file of them can be deleted.
             iterator.seek(LogRecords.number(first));
+            // If the seek fails, the start goes on, because the rest of the log may be readable. The first instance
+            // still counts as kept, so whoever reads it is told of the damage.
             if (iterator.isValid() && LogRecords.number(iterator.key()) != first) {
                 throw new IOException("its log begins with instance " + LogRecords.number(iterator.key()) + ", not "
                         + first);
@@ -331,6 +336,7 @@ final class RocksLogTable implements LogTable {
             db.deleteFilesInRanges(log, List.of(LogRecords.number(0), LogRecords.number(first)), false);
         } catch (RocksDBException e) {
             // The cut instances are no longer read, and the reclaim after the next cut covers their files again.
+            logger.warn("The files of the log before instance {} could not be deleted: {}", first, e.toString());
         }
     }
 
