@@ -98,8 +98,9 @@ public final class LogStream<T> {
     }
 
     /**
-     * Returns a reader that begins at the first retained value whose time is {@code since} or later. At the end of the
-     * log, the reader waits for more values.
+     * Returns a reader that begins at the first retained value whose time is {@code since} or later. The reader also
+     * gets each value that has no time, unless a value after it has a time before {@code since}. At the end of the log,
+     * the reader waits for more values.
      */
     public LogReader<T> follow(Instant since) {
         return log.reader(LogId.UNKNOWN, since.toString(), names);

@@ -273,6 +273,15 @@ class ValuesControllerTests {
     }
 
     @Test
+    void aStreamFromATimeHasTheValuesWithoutATimeThatMayBeLater() throws Exception {
+        log.append(Deliveries.timed(Deliveries.of(13, 26, "a13"), 1_000));
+        log.append(Deliveries.of(14, 28, "a14"));
+        log.append(Deliveries.timed(Deliveries.of(15, 30, "a15"), 3_000));
+
+        stream("from=1970-01-01T00:00:02Z&to=14").andExpect(content().string(line(14, 0, "a14")));
+    }
+
+    @Test
     void theLiveLogIsStreamedAsItGrows() throws Exception {
         Thread writer = Thread.ofVirtual().start(() -> {
             log.append(Deliveries.of(13, 26, "a13"));

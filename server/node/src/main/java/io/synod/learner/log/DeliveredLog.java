@@ -61,6 +61,7 @@ public final class DeliveredLog {
     private final LearnerStore store;
     private final Checkpoints checkpoints;
     private final ConcurrentLinkedQueue<Thread> waiting = new ConcurrentLinkedQueue<>();
+    private final LogTimes times = new LogTimes(this);
 
     /** Only the loop's thread uses this count. */
     private long bytes;
@@ -110,6 +111,11 @@ public final class DeliveredLog {
     /** Returns what selects the values of a filter for one reader; null selects all. */
     public Selection select(@Nullable StreamFilter filter) {
         return filter == null ? Selection.ALL : selections.apply(filter);
+    }
+
+    /** Returns what finds times in this log. */
+    public LogTimes times() {
+        return times;
     }
 
     /** Names the log whose instances are appended. Only the loop's thread calls it. */

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the delivered log backwards, and finds a time in it. Thread-safe. */
+/** Reads the delivered log backwards, and tells the time of a place in it. Thread-safe. */
 public final class LogSearch {
 
     /** A change of members is followed by about a thousand instances without a time. */
@@ -57,7 +57,8 @@ public final class LogSearch {
         return LogPosition.atStartOf(instance + 1);
     }
 
-    private static @Nullable Delivered retained(DeliveredLog log, long instance) {
+    /** Returns an instance; null if it is not retained. */
+    static @Nullable Delivered retained(DeliveredLog log, long instance) {
         try {
             return instance < log.first() ? null : log.get(instance);
         } catch (PositionGoneException e) {
@@ -77,24 +78,6 @@ public final class LogSearch {
             }
         }
         return all;
-    }
-
-    /**
-     * Returns the first retained instance whose time is not before a time; the one after the last if there is none. Values without a time
-     * count as earlier than any. Where the log's time was set back, it is one of the instances at which the log passed that time.
-     */
-    public static long firstAt(DeliveredLog log, long millis) {
-        long low = log.first();
-        long high = log.last() + 1;
-        while (low < high) {
-            long middle = (low + high) >>> 1;
-            if (millisFrom(log, middle) < millis) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
     }
 
     /** Returns the time of the first instance from one on that has a time or values; the greatest number at the log's end, and 0 for none. */

@@ -2,7 +2,7 @@ package io.synod.node.reading;
 
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.LogPosition;
-import io.synod.learner.log.LogSearch;
+import io.synod.learner.log.LogTimes;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.log.Selection;
 import io.synod.node.problem.ProblemException;
@@ -72,11 +72,17 @@ public final class ReadParameters {
             case "latest" -> new Start(LogPosition.atStartOf(log.last() + 1), false, selection);
             case String named -> {
                 LogPosition position = LogPosition.parse(named);
-                long instance = position == null ? LogSearch.firstAt(log, millisOf(named)) : 0;
-                yield position == null ? new Start(LogPosition.atStartOf(instance), instance <= log.first(), selection)
+                yield position == null ? startAt(millisOf(named), log, selection)
                         : new Start(position, false, selection);
             }
         };
+    }
+
+    /** A value without a time may lie on either side of the given time, so reads in both directions include it. */
+    private Start startAt(long millis, DeliveredLog log, Selection selection) {
+        LogTimes.Crossing crossing = log.times().find(millis);
+        long instance = isNewestFirst() ? crossing.end() : crossing.first();
+        return new Start(LogPosition.atStartOf(instance), instance <= log.first(), selection);
     }
 
     private static long millisOf(String time) {

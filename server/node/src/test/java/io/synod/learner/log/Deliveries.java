@@ -38,6 +38,12 @@ public final class Deliveries {
         return new Delivered(instance, batch.take(), list);
     }
 
+    /** Returns the same instance with a timestamp, in milliseconds since 1970. */
+    public static Delivered timed(Delivered delivered, long millis) {
+        return new Delivered(delivered.instance(),
+                new EntryWriter(64).encoded(delivered.batch()).timestamp(millis).take(), delivered.runs());
+    }
+
     public static Run run(SessionId session, long firstNumber, int firstIndex, Bytes... values) {
         EntryWriter writer = new EntryWriter(64);
         writer.beginValues(session, firstNumber);

@@ -1,0 +1,125 @@
+package io.synod.node.reading;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.learner.Delivered;
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.Deliveries;
+import io.synod.learner.log.LogPosition;
+import io.synod.learner.log.LogWatch;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** A read by time returns a value without a time unless the times of the value's neighbours rule it out. */
+class ReadsByTimeTests {
+
+    private static final long UNTIMED = 0;
+
+    private static final ValuePages.Room ROOM = new ValuePages.Room() {
+        @Override
+        public boolean enter() {
+            return true;
+        }
+
+        @Override
+        public void leave() {}
+    };
+
+    private static DeliveredLog logOf(long... times) {
+        DeliveredLog log = new DeliveredLog(times.length, Long.MAX_VALUE);
+        for (long millis : times) {
+            append(log, millis);
+        }
+        return log;
+    }
+
+    private static void append(DeliveredLog log, long millis) {
+        Delivered delivered = Deliveries.of(log.last() + 1, log.last() + 1, "v");
+        log.append(millis == UNTIMED ? delivered : Deliveries.timed(delivered, millis));
+    }
+
+    private static String[] time(long millis) {
+        return new String[] {Instant.ofEpochMilli(millis).toString()};
+    }
+
+    private static List<Long> page(DeliveredLog log, long millis, String order) throws InterruptedException {
+        return new ValuePages(log, new LogWatch(log))
+                .page(Map.of("from", time(millis), "order", new String[] {order}), ROOM)
+                .values().stream().map(DeliveredValue::instance).toList();
+    }
+
+    private static LogPosition subscribedAt(DeliveredLog log, long millis) {
+        return Subscription.of(Map.of("from", time(millis)), log).start().position();
+    }
+
+    /** Instance i has the time 10 i or no time, in every combination. */
+    @Test
+    void everyShortLogIsReadRightAtEveryTimeInBothDirections() throws InterruptedException {
+        int length = 8;
+        int cases = 0;
+        for (int timed = 0; timed < 1 << length; timed++) {
+            int bits = timed;
+            long[] times =
+                    LongStream.range(0, length).map(i -> (bits >> i & 1) == 0 ? UNTIMED : 10 * (i + 1)).toArray();
+            DeliveredLog log = logOf(times);
+            for (long millis = 5; millis <= 10 * length + 5; millis += 5, cases++) {
+                List<Long> maybeLater = new ArrayList<>();
+                List<Long> maybeEarlier = new ArrayList<>();
+                for (int i = 0; i < length; i++) {
+                    if (nearest(times, i, 1, Long.MAX_VALUE) >= millis) {
+                        maybeLater.add(i + 1L);
+                    }
+                    if (nearest(times, i, -1, Long.MIN_VALUE) < millis) {
+                        maybeEarlier.addFirst(i + 1L);
+                    }
+                }
+                assertThat(page(log, millis, "oldest")).as("log %s from %s", bits, millis).isEqualTo(maybeLater);
+                assertThat(page(log, millis, "newest")).as("log %s before %s", bits, millis).isEqualTo(maybeEarlier);
+            }
+        }
+        assertThat(cases).isEqualTo(256 * 17);
+    }
+
+    private static long nearest(long[] times, int from, int step, long otherwise) {
+        for (int i = from; i >= 0 && i < times.length; i += step) {
+            if (times[i] != UNTIMED) {
+                return times[i];
+            }
+        }
+        return otherwise;
+    }
+
+    @Test
+    void oneTimeBetweenLongRangesWithoutATimeIsFoundAlsoWhileTheLogGrows() {
+        long[] times = new long[30_000];
+        times[10_000] = 100;
+        DeliveredLog log = new DeliveredLog(50_000, Long.MAX_VALUE);
+        LongStream.of(times).forEach(millis -> append(log, millis));
+
+        assertThat(subscribedAt(log, 100).instance()).isEqualTo(1);
+        assertThat(subscribedAt(log, 101).instance()).isEqualTo(10_002);
+
+        append(log, UNTIMED);
+        append(log, 200);
+        append(log, UNTIMED);
+
+        assertThat(subscribedAt(log, 100).instance()).isEqualTo(1);
+        assertThat(subscribedAt(log, 200).instance()).isEqualTo(10_002);
+        assertThat(subscribedAt(log, 201).instance()).isEqualTo(30_003);
+    }
+
+    @Test
+    void aRangeWithoutATimeMayReachBackToWhatIsNoLongerRetained() {
+        DeliveredLog log = new DeliveredLog(4, Long.MAX_VALUE);
+        LongStream.of(10, 20, UNTIMED, UNTIMED, UNTIMED, UNTIMED, 70).forEach(millis -> append(log, millis));
+
+        ReadParameters.Start start = Subscription.of(Map.of("from", time(50)), log).start();
+
+        assertThat(start.position().instance()).isEqualTo(log.first()).isEqualTo(4);
+        assertThat(start.earliest()).as("so the reader is told that values may be missing").isTrue();
+    }
+}
