@@ -1,11 +1,12 @@
 package io.synod.lock;
 
 import io.synod.CommandContext;
-
+import io.synod.internal.replicate.CommandScope;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,11 @@ final class LocksInMemory implements LockTable {
             return CommandContext.hasTime() ? CommandContext.now().toEpochMilli() : 0;
         }
 
+        /** Returns a time by which every command that may have had no timestamp had been decided. */
+        default long untimedUntilMillis() {
+            return Objects.requireNonNull(CommandScope.current()).untimedUntilMillis();
+        }
+
         default boolean isReplay() {
             return CommandContext.isReplay();
         }
@@ -58,7 +64,10 @@ final class LocksInMemory implements LockTable {
     private final transient Clocks clocks;
     private final Map<String, Lock> locks = new HashMap<>();
 
-    /** Holds the log's time at each holder's grant or last renewal. */
+    /**
+     * Holds the object's time at each holder's grant or last renewal. That time is too early if the command had no
+     * timestamp. {@link #silentMillis} allows for this, because the state must stay the same as at older copies.
+     */
     private final Map<String, Long> renewedMillis = new HashMap<>();
 
     private long fences;
@@ -109,7 +118,9 @@ final class LocksInMemory implements LockTable {
             return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - last.nanos);
         }
         long renewed = renewedMillis.getOrDefault(key, 0L);
-        return renewed == 0 ? 0 : Math.max(0, clocks.logMillis() - renewed - TIME_ERROR_MILLIS);
+        long renewedAtTheLatest = Math.max(renewed, clocks.untimedUntilMillis());
+        long silent = clocks.logMillis() - renewedAtTheLatest;
+        return renewed == 0 || silent < TIME_ERROR_MILLIS ? 0 : silent - TIME_ERROR_MILLIS;
     }
 
     private @Nullable Lock heldUnder(String key, long fence) {

@@ -19,6 +19,11 @@ class LocksInMemoryTests {
         }
 
         @Override
+        public long untimedUntilMillis() {
+            return 0;
+        }
+
+        @Override
         public boolean isReplay() {
             return isReplay;
         }

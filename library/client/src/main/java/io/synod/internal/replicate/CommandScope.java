@@ -55,7 +55,15 @@ public final class CommandScope {
                             + "protocol level 3 (synod upgrade), all servers run this version, and "
                             + "the clocks of a majority of the acceptors agree within a second");
         }
+        if (mayChange && machine.time().isOutdated()) {
+            machine.observer().usedOutdatedTime(millis);
+        }
         return millis;
+    }
+
+    /** Returns {@link ObjectTime#untimedUntilMillis}, which differs between copies. Only a query may depend on it. */
+    public long untimedUntilMillis() {
+        return machine.time().untimedUntilMillis();
     }
 
     public boolean hasTime() {

@@ -34,6 +34,9 @@ public final class ObjectMachine<T> {
         /** Says that a command has thrown; that of a timer has no caller. */
         default void threw(String command, Exception failure, boolean isOfTimer) {}
 
+        /** Says that a command without a timestamp has read the object's last time, or has set a timer by it. */
+        default void usedOutdatedTime(long millis) {}
+
         /** Returns whether the present entry was in the log before this copy started. */
         default boolean isReplay() {
             return false;

@@ -12,6 +12,9 @@ final class ObjectTime {
     private final Timers timers = new Timers();
     private long millis;
 
+    /** This field is no part of the replicated state, because it depends on the snapshot from which a copy began. */
+    private volatile long untimedUntilMillis;
+
     Timers timers() {
         return timers;
     }
@@ -21,9 +24,38 @@ final class ObjectTime {
         return millis;
     }
 
-    /** Takes the time of the next entry's instance, which is 0 if that instance has none. */
-    void advance(long next) {
+    /**
+     * Returns a time by which every command without a timestamp had been decided. Such a command ran at the object's
+     * last time, which may have been much earlier. A snapshot does not say which of its commands had a timestamp, so
+     * they all count as having none. The result is 0 if there was no such command, and {@link Long#MAX_VALUE} until a
+     * timestamp has followed.
+     */
+    long untimedUntilMillis() {
+        return untimedUntilMillis;
+    }
 
+    /** Returns whether the command that is running has no timestamp, so that {@link #millis} may be long ago. */
+    boolean isOutdated() {
+        return untimedUntilMillis == Long.MAX_VALUE;
+    }
+
+    /** Notes an entry's timestamp without moving the object's time. All earlier entries were decided by then. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread at a time applies the log
+    void witness(long stamp) {
+        if (stamp != 0 && stamp < untimedUntilMillis) {
+            untimedUntilMillis = stamp;
+        }
+    }
+
+    /**
+     * Takes the time of the next entry's instance, which is 0 if that instance has none. The object's time then stands
+     * still, as it does at the copies of every released version.
+     */
+    void advance(long next) {
+        if (next == 0) {
+            untimedUntilMillis = Long.MAX_VALUE;
+        }
+        witness(next);
         if (next > millis) {
             millis = next;
         } else if (next != 0 && millis - next > CORRECTION_MILLIS_MIN) {
@@ -35,18 +67,17 @@ final class ObjectTime {
     void clear() {
         timers.clear();
         millis = 0;
-
+        untimedUntilMillis = 0;
     }
 
     void write(StateWriter out) {
         out.writeNumber(millis);
-
         timers.write(out);
     }
 
     void read(StateReader in) {
         millis = in.readNumber();
-
+        untimedUntilMillis = Long.MAX_VALUE;
         timers.read(in);
     }
 }
