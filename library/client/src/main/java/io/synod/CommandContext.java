@@ -38,6 +38,8 @@ public final class CommandContext {
      * Returns the log's time for the current command, in whole milliseconds. The log's time comes from the acceptors'
      * clocks, and is the same at every copy. In a query, this method returns the time of the object's last command or
      * timer. The time goes backwards only when a majority of the acceptors' clocks are set back by more than a minute.
+     * If the log has recorded times before but records none for this command, the time stands still at the last one,
+     * and the copy reports a warning.
      *
      * @throws IllegalStateException if the log has never recorded a time, for example at protocol level 2
      */

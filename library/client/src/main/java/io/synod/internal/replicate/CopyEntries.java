@@ -4,6 +4,7 @@ import io.synod.internal.Failure;
 import io.synod.internal.state.StateReader;
 import io.synod.protocol.LogId;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -59,7 +60,7 @@ final class CopyEntries implements ObjectMachine.Observer {
     private LogId logId = LogId.UNKNOWN;
     private long instance;
     private int index;
-    private long stamp;
+    private volatile long stamp;
 
     /** The instances up to this one are replayed. */
     private volatile long replayed = Long.MAX_VALUE;
@@ -166,7 +167,7 @@ final class CopyEntries implements ObjectMachine.Observer {
 
     /** Returns whether the last instance that was read had a time. */
     boolean hasTime() {
-        return reading.millis != 0;
+        return stamp != 0;
     }
 
     /** Returns whether an instance that was decided in a recent span has told the log's time. */
@@ -190,8 +191,10 @@ final class CopyEntries implements ObjectMachine.Observer {
         logId = of;
         instance = at;
         index = atIndex;
-        if (millis != stamp || !reading.isLive && !isReplay()) {
+        if (millis != 0 && (millis != stamp || !reading.isLive && !isReplay())) {
             reading = new Reading(millis, System.nanoTime(), !isReplay());
+            machine.time().witness(millis);
+            parts.status().clear(CopyStatus.Concern.TIME);
         }
         stamp = millis;
         try {
@@ -417,10 +420,21 @@ final class CopyEntries implements ObjectMachine.Observer {
     private void tellEvents() {
         for (int i = 0; i < events.size() && wrongAt == 0; i++) {
             parts.listeners().tell(
-                    new Listeners.Emitted(logId, instance, index, machine.time().millis(), events.get(i)),
+                    new Listeners.Emitted(logId, instance, index, stamp == 0 ? 0 : machine.time().millis(),
+                            events.get(i)),
                     parts.agreement().hold());
         }
         events.clear();
+    }
+
+    @Override
+    public void usedOutdatedTime(long millis) {
+        if (!isReplay() && !parts.status().has(CopyStatus.Concern.TIME)) {
+            parts.status().warn(CopyStatus.Concern.TIME, "runs commands at its last known time, "
+                    + Instant.ofEpochMilli(millis) + ", because the log records no time now. Timers do not fire, and "
+                    + "new timers may fire early. Run 'synod upgrade' if the log is below protocol level 3; otherwise "
+                    + "start the missing acceptors, or correct the acceptors' clocks");
+        }
     }
 
     @Override

@@ -27,6 +27,8 @@ final class CopyStatus {
         ACTIVATION,
         /** A command has thrown an {@link Error}. */
         ERROR,
+        /** Commands use an old time, because their entries have no timestamps. */
+        TIME,
         /** Listeners have missed events. */
         EVENTS
     }
