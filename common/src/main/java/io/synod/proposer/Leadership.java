@@ -308,6 +308,10 @@ final class Leadership {
         }
         fill(phaseOne, fillFirst, nowNanos, out);
         while (!queue.isEmpty() && pipeline.next() > fillFirst) {
+            if (level >= Levels.LINKS && rules.waitsForTime(clock.awaitedUntilNanos(), nowNanos)) {
+                batchDueNanos = clock.awaitedUntilNanos();
+                break;
+            }
             int batchBytesMax = pipeline.batchBytes();
             boolean complete = queue.bytes() >= batchBytesMax || queue.values() >= settings.batching().valuesMax();
             if (!pipeline.hasRoom(Math.min(queue.bytes(), batchBytesMax), complete)) {

@@ -29,6 +29,12 @@ final class LogClock {
      */
     private static final long HIGHEST_NANOS = 500_000_000L;
 
+    /**
+     * For how long further readings are awaited after an acceptor's first reading. Every running acceptor sends many
+     * readings in this time, so a longer wait would only make the log depend on the acceptors' clocks.
+     */
+    private static final long AWAITED_NANOS = 1_000_000_000L;
+
     private static final long NANOS_A_MILLI = 1_000_000;
 
     /**
@@ -41,6 +47,7 @@ final class LogClock {
 
     private boolean isKnown;
     private long ownOffsetMillis;
+    private long awaitedUntilNanos = Time.NEVER;
 
     LogClock() {
         Arrays.fill(takenNanos, Time.NEVER);
@@ -52,6 +59,9 @@ final class LogClock {
      * @param members the acceptors whose clocks count
      */
     void onReading(int acceptor, long millis, Ids members, long nowNanos) {
+        if (takenNanos[acceptor] == Time.NEVER) {
+            awaitedUntilNanos = nowNanos + AWAITED_NANOS;
+        }
         long offset = millis - Math.floorDiv(nowNanos, NANOS_A_MILLI);
         if (offset >= offsetMillis[acceptor] || !Time.within(takenNanos[acceptor], nowNanos, HIGHEST_NANOS)) {
             offsetMillis[acceptor] = offset;
@@ -81,6 +91,14 @@ final class LogClock {
             isKnown = true;
             ownOffsetMillis = atLeast;
         }
+    }
+
+    /**
+     * Returns until when it is worth waiting for the readings that determine the log's time (rule C2). The result is
+     * {@link Time#NEVER} if the time is known, or if no acceptor has sent a reading.
+     */
+    long awaitedUntilNanos() {
+        return isKnown ? Time.NEVER : awaitedUntilNanos;
     }
 
     /**

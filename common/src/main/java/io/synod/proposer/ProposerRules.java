@@ -77,6 +77,16 @@ class ProposerRules {
     }
 
     /**
+     * Returns whether a leader holds values back because it expects to know the log's time soon. A replicated object
+     * would run a command without a timestamp at the object's last time, which may be long ago (rule C2).
+     *
+     * @param awaitedUntilNanos see {@link LogClock#awaitedUntilNanos}
+     */
+    boolean waitsForTime(long awaitedUntilNanos, long nowNanos) {
+        return nowNanos < awaitedUntilNanos;
+    }
+
+    /**
      * Returns how many acceptors must trim the former members' instances before a change of members is complete. Until
      * then, the former members must keep running, and no other change may begin. The number is just large enough that
      * every phase-1 quorum contains an acceptor that has trimmed. Every later leader therefore learns of the trim in
