@@ -82,6 +82,9 @@ public class Acceptor implements Role {
     /** The highest ballot promised. */
     private Ballot promised;
 
+    /** The highest ballot that a heartbeat of this acceptor's log has named. */
+    private Ballot heartbeatBallot = Ballot.NONE;
+
     /** The instance up to which the acceptor knows the log to be decided. */
     private long watermark;
 
@@ -140,6 +143,11 @@ public class Acceptor implements Role {
     @Override
     public RoleType type() {
         return RoleType.ACCEPTOR;
+    }
+
+    @Override
+    public LogId boundLog() {
+        return formation.logId();
     }
 
     @Override
@@ -332,12 +340,21 @@ public class Acceptor implements Role {
             refuse(from.node(), accept, AcceptRefused.Reason.NOT_VOTING, effects);
         } else if (!votesIn(accept.instance())) {
             counters.notVoting++;
+        } else if (ballot.isAbove(promised) && !isOfOwnLog(ballot)) {
+            counters.foreign++;
         } else if (rules.mayAccept(ballot, promised)) {
             leader.heardFrom(ballot, nowNanos);
             acceptOrRefuse(from.node(), accept, effects);
         } else {
             preempt(from, ballot, accept.instance(), effects);
         }
+    }
+
+    /** Whether a ballot above the promise is known to be a ballot of this log (rule R3). */
+    private boolean isOfOwnLog(Ballot ballot) {
+        Memberships known = memberships;
+        return known == null || known.number() == 0 || known.newest().level() >= Levels.BOUND
+                || rules.isOfLog(ballot, heartbeatBallot);
     }
 
     private void acceptOrRefuse(NodeId proposer, Accept accept, Effects effects) {
@@ -402,6 +419,7 @@ public class Acceptor implements Role {
         }
         if (formation.status() == Status.VOTING) {
             watermark = Math.max(watermark, heartbeat.watermark());
+            heartbeatBallot = Ballot.max(heartbeatBallot, heartbeat.ballot());
         }
     }
 

@@ -26,6 +26,15 @@ class AcceptorRules {
     }
 
     /**
+     * Returns whether a ballot that the acceptor has not promised belongs to the acceptor's log, at a protocol level at
+     * which an accept does not name its log. A heartbeat names both a log and a ballot, and a proposer never uses one
+     * ballot in two logs. Any other ballot may come from the leader of a former log (rule R3).
+     */
+    boolean isOfLog(Ballot ballot, Ballot ofHeartbeat) {
+        return ballot.equals(ofHeartbeat);
+    }
+
+    /**
      * Returns whether an acceptor is a member, and so may promise and answer reads. The memberships must name the
      * acceptor's storage id {@code own}. Another store under the same acceptor id does not count (rule M6).
      */

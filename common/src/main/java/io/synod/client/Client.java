@@ -133,8 +133,10 @@ public final class Client implements Role {
         memberships = newMemberships;
         proposers.use(newMemberships.newest().layout());
         locator.use(settings.locates() ? newMemberships.newest().layout().learnerNodes() : List.of());
-        learner.onMemberships(newMemberships, nowNanos, learnerEffects);
-        takeFromLearner(nowNanos, effects);
+        if (!away) {
+            learner.onMemberships(newMemberships, nowNanos, learnerEffects);
+            takeFromLearner(nowNanos, effects);
+        }
     }
 
     @Override

@@ -84,8 +84,9 @@ public final class PaxosProperties {
     public static final Property<Integer> FORMING_LEVEL = declare(
             "paxos.cluster.forming-level", CLUSTER, new Whole(Levels.OWN.lowest(), Levels.OWN.highest()), null,
             "The [protocol level](operations.md#upgrading) at which acceptors form a new log. All acceptors need the"
-                    + " same value. The default is the newest level, or the oldest if the log continues another log. An"
-                    + " existing log keeps its level.");
+                    + " same value. The default is the newest level, or the oldest if the log continues another log;"
+                    + " `recover` and `restore` set the level of the log that they continue. An existing log keeps its"
+                    + " level.");
     public static final Property<Integer> QUORUM_PHASE1 = declare(
             "paxos.quorum.phase1", CLUSTER, Whole.ANY, null,
             "How many acceptors must promise in phase 1; by default a majority. The sum of `phase1` and `phase2` must"

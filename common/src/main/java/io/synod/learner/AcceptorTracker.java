@@ -297,23 +297,6 @@ final class AcceptorTracker {
      * that the remaining acceptors cannot form a phase-2 quorum.
      */
     boolean isOtherLog() {
-        return otherLog().isKnown();
-    }
-
-    /**
-     * Switches to the other log that the acceptors belong to, and forgets the watermark of the former log. This is
-     * allowed only if the learner has delivered nothing yet.
-     */
-    void joinOtherLog() {
-        LogId other = otherLog();
-        if (other.isKnown()) {
-            logId = other;
-            heartbeatWatermark = 0;
-            trimmedElsewhere = 0;
-        }
-    }
-
-    private LogId otherLog() {
         for (State state : states) {
             if (state.logId.isKnown() && !state.logId.equals(logId)) {
                 int same = 0;
@@ -321,11 +304,21 @@ final class AcceptorTracker {
                     same += that.logId.equals(state.logId) ? 1 : 0;
                 }
                 if (same > settings.quorums().acceptors() - settings.quorums().phase2()) {
-                    return state.logId;
+                    return true;
                 }
             }
         }
-        return LogId.UNKNOWN;
+        return false;
+    }
+
+    /**
+     * Switches to another log, and forgets the watermark of the former log. This is allowed only if the learner has
+     * delivered nothing yet.
+     */
+    void joinLog(LogId other) {
+        logId = other;
+        heartbeatWatermark = 0;
+        trimmedElsewhere = 0;
     }
 
     /**

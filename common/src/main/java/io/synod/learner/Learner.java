@@ -138,6 +138,19 @@ public final class Learner implements Role {
 
     @Override
     public void onMemberships(Memberships newMemberships, long nowNanos, Effects effects) {
+        if (newMemberships.areOfOtherLogThan(logId())) {
+            if (isTiedToLog()) {
+                // The members of another log must never count this log's votes. A configured learner stops only on
+                // proof, because its node may have followed a single acceptor that has a wrong store.
+                if (settings.ownSessions() || newMemberships.continues().equals(logId())) {
+                    stopForOtherLog(effects);
+                } else if (isTracking) {
+                    acceptors.registerAgain(nowNanos);
+                }
+                return;
+            }
+            joinLog(newMemberships.logId());
+        }
         useMemberships(newMemberships);
         adoptDeliveredMembers(effects);
         followMembers(nowNanos, effects);
@@ -428,6 +441,10 @@ public final class Learner implements Role {
                 }
             }
             case AcceptorBeacon beacon -> {
+                if (!logId().isKnown() && memberships != null && memberships.areOfOtherLogThan(beacon.logId())) {
+                    // The learner takes the first log that it hears of, and that must be the log of its node.
+                    return;
+                }
                 if (!layout.acceptorIds().contains(from.id())) {
                     acceptors.onTrimmedElsewhere(beacon.logId(), beacon.trimPoint());
                     peerCatchUp.checkSoon();
@@ -562,12 +579,11 @@ public final class Learner implements Role {
     /** Delivers the ready instances and asks for the missing ones. Stops the learner if it must not continue. */
     private void advance(long nowNanos, Effects effects) {
         if (!started && acceptors.knowsPresent()) {
-            leaveOtherLog(effects);
             begin(acceptors.present() + 1, effects);
             followMembers(nowNanos, effects);
         }
-        if (acceptors.isOtherLog()) {
-            meetOtherLog(effects);
+        if (acceptors.isOtherLog() && isTiedToLog()) {
+            stopForOtherLog(effects);
         }
         if (isRunning()) {
             deliver(nowNanos, effects);
@@ -611,27 +627,23 @@ public final class Learner implements Role {
         followMembers(nowNanos, effects);
     }
 
-    private void meetOtherLog(Effects effects) {
-        if (delivery.state().position() == 0 && !(started && settings.ownSessions())) {
-            acceptors.joinOtherLog();
-            leaveOtherLog(effects);
-            reports.forgetOthers();
-            trim.forget();
-            window.start(window.next());
-        } else {
+    /** Whether the learner has delivered instances of its log, or follows sessions in it, and so cannot change logs. */
+    private boolean isTiedToLog() {
+        return delivery.state().position() > 0 || started && settings.ownSessions();
+    }
+
+    private void joinLog(LogId other) {
+        acceptors.joinLog(other);
+        reports.forgetOthers();
+        trim.forget();
+        window.start(window.next());
+    }
+
+    private void stopForOtherLog(Effects effects) {
+        if (!isStopped()) {
             acceptors.tellOtherLog(delivered(), effects);
             stop(LearnerStopped.Reason.OTHER_LOG, "the acceptors hold another log than " + logId()
                     + ", which was delivered up to instance " + delivered(), effects);
-        }
-    }
-
-    /**
-     * Resets the node's memberships if they belong to a log other than the learner's present log. Other nodes then tell
-     * this node the memberships of the present log.
-     */
-    private void leaveOtherLog(Effects effects) {
-        if (memberships != null && !memberships.logId().equals(logId())) {
-            effects.adopt(memberships.ofOtherLog(logId()));
         }
     }
 
@@ -683,6 +695,7 @@ public final class Learner implements Role {
                 delivered(),
                 delivery.state().values(),
                 delivery.durable().through(),
+                delivery.state().nextLevel(),
                 Math.max(repair.known(), delivered()),
                 acceptors.source(),
                 sessions.size(),

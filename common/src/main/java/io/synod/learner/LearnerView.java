@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param values how many values the log has delivered up to that instance, including values from before this learner
  *     started
  * @param held the instance up to which the learner's log is durable; without a store, the last instance delivered
+ * @param level the protocol level at which the learner will read its next instance
  * @param known the highest instance known to be decided
  * @param valueSource the id of the acceptor that is asked for batches
  * @param sessions how many sessions are open
@@ -35,6 +36,7 @@ public record LearnerView(
         long delivered,
         long values,
         long held,
+        int level,
         long known,
         int valueSource,
         int sessions,

@@ -27,8 +27,9 @@ record LogLevel(int present, int next, long start) {
     /** Returns the level that results from applying the next instance. */
     LogLevel at(long instance, Bytes batch) {
         LogLevel now = instance >= start ? atLeast(next) : this;
-        if (instance == 1 && hasLevelMark(batch)) {
-            return atLeast(Levels.LINKS);
+        int marks = instance == 1 ? levelMarks(batch) : 0;
+        if (marks > 0) {
+            return atLeast(FIRST.present + marks);
         }
         LogEntry.Members change = LogEntry.Members.in(batch);
         return change == null || change.next().level() <= now.next ? now
@@ -42,8 +43,15 @@ record LogLevel(int present, int next, long start) {
         return level <= present ? this : new LogLevel(level, Math.max(level, next), start);
     }
 
-    private static boolean hasLevelMark(Bytes first) {
+    /** Returns how many marks follow the genesis entry. Each mark raises the level at which the log begins by one. */
+    private static int levelMarks(Bytes first) {
         EntryReader reader = new EntryReader(first, Levels.LINKS);
-        return reader.next() instanceof LogEntry.Genesis && reader.next() instanceof LogEntry.LevelMark;
+        int marks = 0;
+        if (reader.next() instanceof LogEntry.Genesis) {
+            while (reader.next() instanceof LogEntry.LevelMark) {
+                marks++;
+            }
+        }
+        return marks;
     }
 }

@@ -143,6 +143,14 @@ public final class LogState {
         return level.present();
     }
 
+    /**
+     * Returns the protocol level at which the next instance will be read. A log that takes over the instances up to the
+     * position begins at this level.
+     */
+    public int nextLevel() {
+        return level.at(position + 1, Bytes.EMPTY).present();
+    }
+
     /** Returns the consumers, sorted by name. */
     public List<ConsumerPosition> consumers() {
         StreamTable streams = sessions.streams();

@@ -61,14 +61,13 @@ final class Election {
     }
 
     /**
-     * Adopts the log id recorded in the memberships, unless a log is already known. The log id normally comes from the
-     * beacons of a phase-1 quorum. That quorum may never be reached if changes of members have removed too many of the
-     * log's original acceptors.
+     * Changes to the log that the node has chosen, and forgets the leader of the former log. The highest ballot is kept,
+     * because this proposer must never use one ballot in two logs (rule R3).
      */
-    void useLog(LogId known) {
-        if (!logId.isKnown()) {
-            logId = known;
-        }
+    void useLog(LogId log) {
+        logId = log;
+        leader = Ballot.NONE;
+        leaderHeardNanos = Time.NEVER;
     }
 
     private boolean isMember(int acceptor) {
@@ -90,40 +89,22 @@ final class Election {
     }
 
     void onBeacon(int acceptor, long sender, AcceptorBeacon beacon, long nowNanos) {
+        Received previous = newest[acceptor];
+        newest[acceptor] = new Received(beacon, sender, nowNanos);
+        if (isOfOtherLog(beacon)) {
+            return;
+        }
         onBallot(beacon.promised());
         onBallot(beacon.leader());
-        Received previous = newest[acceptor];
         if (previous != null
                 && beacon.promised().isAbove(previous.beacon.promised())
                 && beacon.promised().incarnation() != incarnation) {
             rivalSeenNanos = nowNanos;
         }
-        newest[acceptor] = new Received(beacon, sender, nowNanos);
-        if (!isNamedByQuorum(logId)) {
-            LogId common = commonLogId();
-            logId = common.isKnown() ? common : logId;
-        }
     }
 
-    /** Returns the log id on which the beacons of a phase-1 quorum agree; {@link LogId#UNKNOWN} if no quorum agrees. */
-    private LogId commonLogId() {
-        for (Received received : newest) {
-            if (received != null && isNamedByQuorum(received.beacon.logId())) {
-                return received.beacon.logId();
-            }
-        }
-        return LogId.UNKNOWN;
-    }
-
-    private boolean isNamedByQuorum(LogId log) {
-        int same = 0;
-        for (int a = 0; a < newest.length; a++) {
-            Received received = newest[a];
-            if (received != null && isMember(a) && isVoting(received) && received.beacon.logId().equals(log)) {
-                same++;
-            }
-        }
-        return same >= settings.quorums().phase1();
+    private boolean isOfOtherLog(AcceptorBeacon beacon) {
+        return beacon.logId().isKnown() && !beacon.logId().equals(logId);
     }
 
     private static boolean isVoting(Received received) {
@@ -246,6 +227,7 @@ final class Election {
         Ballot known = Time.within(leaderHeardNanos, nowNanos, timeoutNanos) ? leader : Ballot.NONE;
         for (Received received : newest) {
             if (received != null
+                    && !isOfOtherLog(received.beacon)
                     && Time.within(received.nanos, nowNanos, timeoutNanos)
                     && received.beacon.leaderSilentMicros() < timeoutNanos / 1_000
                     && received.beacon.leader().isAbove(known)) {
@@ -324,7 +306,7 @@ final class Election {
         return !Time.within(heardNanos(acceptor), nowNanos, timeoutNanos);
     }
 
-    /** The latest log id on which the beacons of a phase-1 quorum agreed, or {@link LogId#UNKNOWN}. */
+    /** The log that this proposer takes part in, or {@link LogId#UNKNOWN}. */
     LogId logId() {
         return logId;
     }

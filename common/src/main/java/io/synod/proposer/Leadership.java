@@ -84,7 +84,10 @@ final class Leadership {
     /** Returns the first batch of a log. The batch holds the genesis entry, which sets the log's limits on sessions. */
     private Bytes genesis() {
         EntryWriter writer = new EntryWriter(64).genesis(new LogEntry.Genesis(settings.sessionLimits()));
-        return (level >= Levels.LINKS ? writer.levelMark() : writer).take();
+        for (int marked = Levels.OLDEST; marked < level; marked++) {
+            writer.levelMark();
+        }
+        return writer.take();
     }
 
     /** Sets the protocol level, which determines the kinds of entries that the leader proposes. */

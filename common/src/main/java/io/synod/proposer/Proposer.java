@@ -154,6 +154,9 @@ public class Proposer implements Role {
 
     @Override
     public void onMemberships(Memberships newMemberships, long nowNanos, Effects out) {
+        if (newMemberships.logId().isKnown() && !newMemberships.logId().equals(election.logId())) {
+            changeLog(newMemberships.logId(), nowNanos, out);
+        }
         memberships = newMemberships;
         probes.forget();
         useMemberships(newMemberships);
@@ -165,9 +168,6 @@ public class Proposer implements Role {
     private void useMemberships(Memberships all) {
         leadership.useLevel((members == null ? all.newest() : members).level());
         leadership.useMembers(all, members);
-        if (all.number() > 1) {
-            election.useLog(all.logId());
-        }
         known.noteWatermark(all.settled());
     }
 
@@ -352,11 +352,7 @@ public class Proposer implements Role {
         if (acceptor < 0) {
             return;
         }
-        LogId former = election.logId();
         election.onBeacon(acceptor, from.incarnation(), beacon, nowNanos);
-        if (former.isKnown() && !former.equals(election.logId())) {
-            changeLog(former, nowNanos, out);
-        }
         if (election.isOfLog(acceptor) && beacon.status() == AcceptorBeacon.Status.VOTING) {
             known.noteWatermark(rules.decidedThrough(beacon.watermark(), beacon.trimPoint()));
             noteTrimPoint(acceptor, beacon.trimPoint());
@@ -389,20 +385,25 @@ public class Proposer implements Role {
     }
 
     /**
-     * Switches to the new log that the acceptors formed after they had all lost their stores. The known positions and
-     * the waiting values belong to the former log, and are dropped. Nothing else needs resetting, because a proposer
-     * stores nothing.
+     * Switches to the log that the node has chosen. If there is a former log, the known positions, the members and the
+     * waiting values belong to that log, and are dropped. Nothing else needs resetting, because a proposer stores
+     * nothing.
      */
-    private void changeLog(LogId former, long nowNanos, Effects out) {
+    private void changeLog(LogId next, long nowNanos, Effects out) {
+        LogId former = election.logId();
+        election.useLog(next);
+        if (!former.isKnown()) {
+            return;
+        }
+        // A change of members that the former log has decided must not be adopted on stepping down.
+        memberships = null;
         if (state != State.FOLLOWER) {
             follow("the acceptors have another log", nowNanos, out);
         }
+        members = null;
         known.forget();
         submissions.drop();
-        if (memberships != null && !memberships.logId().equals(election.logId())) {
-            out.adopt(memberships.ofOtherLog(election.logId()));
-        }
-        out.output(new LogChanged(former, election.logId()));
+        out.output(new LogChanged(former, next));
     }
 
     private void onHeartbeat(Sender from, Heartbeat heartbeat, long nowNanos, Effects out) {

@@ -1,8 +1,8 @@
 package io.synod.protocol;
 
 /**
- * The protocol levels (versions of the protocol) that a build of Synod speaks. A build speaks its newest level and the
- * level before it, so that a cluster can be upgraded one node at a time. Each membership specifies a level. A node
+ * The protocol levels (versions of the protocol) that a build of Synod speaks. A build also speaks the levels of
+ * earlier releases, so that a cluster can be upgraded one node at a time. Each membership specifies a level. A node
  * sends at the level of the newest membership that it knows, and writes that level into the version byte of each
  * datagram.
  *
@@ -21,19 +21,22 @@ public record Levels(int lowest, int highest) {
      */
     public static final int LINKS = 3;
 
+    /** The first protocol level at which every datagram is bound to a log: it names the log that it was sent for. */
+    public static final int BOUND = 4;
+
     /** The levels that this build speaks. */
-    public static final Levels OWN = new Levels(OLDEST, LINKS);
+    public static final Levels OWN = new Levels(OLDEST, BOUND);
 
     public Levels {
-        if (lowest < OLDEST || highest < lowest || highest > LINKS) {
-            throw new IllegalArgumentException("levels must be between " + OLDEST + " and " + LINKS + ", not "
+        if (lowest < OLDEST || highest < lowest || highest > BOUND) {
+            throw new IllegalArgumentException("levels must be between " + OLDEST + " and " + BOUND + ", not "
                     + lowest + " to " + highest);
         }
     }
 
-    /** Returns the levels as text for people to read, such as {@code 2 and 3}. */
+    /** Returns the levels as text for people to read, such as {@code 2 and 3} or {@code 2 to 4}. */
     public String inWords() {
-        return lowest == highest ? "only " + highest : lowest + " and " + highest;
+        return lowest == highest ? "only " + highest : lowest + (highest == lowest + 1 ? " and " : " to ") + highest;
     }
 
     /** Returns whether {@code level} is one of these levels. */

@@ -1,5 +1,6 @@
 package io.synod.role;
 
+import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Message;
@@ -45,6 +46,14 @@ public interface Role {
      * belong to the cluster, and how large its quorums are.
      */
     default void onMemberships(Memberships memberships, long nowNanos, Effects effects) {}
+
+    /**
+     * Returns the log that the role has voted in; unknown for none. A node with such a role never changes to another
+     * log. Any other node may do so, and then calls {@link #onMemberships} with the memberships of that log.
+     */
+    default LogId boundLog() {
+        return LogId.UNKNOWN;
+    }
 
     /**
      * Called when the store begins to lag too far behind the writes, and again when it has caught up. The call comes at

@@ -4,6 +4,7 @@ import io.synod.link.Link;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
+import io.synod.protocol.LogId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.RoleType;
@@ -14,6 +15,7 @@ import io.synod.protocol.codec.Reassembler;
 import io.synod.protocol.codec.RejectReason;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accept;
+import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
 import io.synod.protocol.message.Heartbeat;
@@ -53,7 +55,7 @@ final class Inbox {
     private final Outbox outbox;
     private final Node node;
     private final Levels levels;
-    private final EndedLogs endedLogs;
+    private final LogFinder logs;
     private final NodeCounters counters;
     private final NodeRules rules;
     private long reassembliesDropped;
@@ -66,6 +68,7 @@ final class Inbox {
             Seals seals,
             Outbox outbox,
             Node node,
+            LogFinder logs,
             NodeCounters counters,
             NodeRules rules) {
         this.self = settings.type();
@@ -80,7 +83,7 @@ final class Inbox {
         this.outbox = outbox;
         this.node = node;
         this.levels = settings.levels();
-        this.endedLogs = new EndedLogs(settings.continuation());
+        this.logs = logs;
         this.counters = counters;
         this.rules = rules;
     }
@@ -99,10 +102,6 @@ final class Inbox {
             tellStranger(from, messages);
             return false;
         }
-        if (endedLogs.includeStoreOf(from, messages, node.memberships())) {
-            counters.countRejected(RejectReason.ENDED_LOG);
-            return false;
-        }
         // A sender in this process has this node's keys, so its plain text must not look like a lagging key rotation.
         int keyId = InProcessTransport.isInProcess(source) ? seals.sendingKeyId() : reader.keyId();
         from.received(keyId, nowNanos);
@@ -110,8 +109,9 @@ final class Inbox {
             counters.countUnderOtherKey();
         }
         from.highestLevel = Math.max(from.highestLevel, reader.level());
-        boolean current = isOfKnownMembership(from, messages, nowNanos);
-        if (reader.level() >= Levels.LINKS) {
+        boolean isOfLog = isOfOwnLog(from, messages, nowNanos);
+        boolean current = isOfLog && isOfKnownMembership(from, messages, nowNanos);
+        if (isOfLog && reader.level() >= Levels.LINKS) {
             links.of(from).onFeedback(reader.linkFrames(), nowNanos);
         }
         for (int i = 0; i < messages.size(); i++) {
@@ -155,7 +155,45 @@ final class Inbox {
                 outbox.respond(from, challenge);
             }
         }
-        node.tellMemberships(from);
+        // Two strangers to each other must not answer each other's memberships for ever.
+        if (messages.stream().noneMatch(MembershipUpdate.class::isInstance)
+                || reader.membershipNumber() < node.memberships().number()) {
+            node.tellMemberships(from);
+        }
+    }
+
+    /**
+     * Returns whether a datagram belongs to this node's log (rule R1). If it does not, the sender is told this node's
+     * memberships, so that whichever node is in the wrong log can leave it.
+     */
+    private boolean isOfOwnLog(Peer from, List<Message> messages, long nowNanos) {
+        Memberships known = node.memberships();
+        LogId bound = reader.log();
+        LogId log = bound.isKnown() ? bound : logs.infer(from, messages, known);
+        boolean hasEnded = logs.hasEnded(log, known);
+        if (!hasEnded && log.isKnown() && known.logId().isKnown()) {
+            logs.heard(from, log, known, nowNanos);
+        }
+        if (rules.isOfLog(bound, log, hasEnded, known)) {
+            return true;
+        }
+        boolean isOther = !hasEnded && known.areOfOtherLogThan(log);
+        counters.countRejected(
+                hasEnded ? RejectReason.ENDED_LOG : isOther ? RejectReason.OTHER_LOG : RejectReason.UNNAMED_LOG);
+        boolean isAnswer = false;
+        for (Message message : messages) {
+            isAnswer |=
+                    message instanceof MembershipUpdate update && known.areOfOtherLogThan(update.memberships().logId());
+            if (!hasEnded && message instanceof AcceptorBeacon && self.hosts(RoleType.PROPOSER)) {
+                // A beacon says by itself which log it is about, if any. The leader needs the beacons of an acceptor
+                // that is to be added, and a replica's learner finds out from them that the cluster holds another log.
+                node.deliver(from.sender(), message, nowNanos);
+            }
+        }
+        if (!isAnswer) {
+            node.tellMemberships(from);
+        }
+        return false;
     }
 
     /**
@@ -183,23 +221,29 @@ final class Inbox {
     }
 
     /**
-     * Adopts the memberships in an update if they are newer and their log has not ended. There are two special cases:
-     * <ul>
-     *   <li>An acceptor that knows no log yet trusts only other acceptors, because other kinds of node may remember a
-     *       log that no longer exists.
-     *   <li>A client also adopts the memberships of its log's successor, because clients keep running while a recovery
-     *       replaces the log.
-     * </ul>
+     * Adopts the memberships in an update if they are newer and their log has not ended. Memberships of another log go
+     * to the {@link LogFinder} instead.
      */
     private void adopt(Peer from, MembershipUpdate update, long nowNanos) {
         Memberships known = node.memberships();
         Memberships told = update.memberships();
-        boolean believed = known.number() > 0 || !self.hosts(RoleType.ACCEPTOR)
-                || from.node.type().hosts(RoleType.ACCEPTOR);
-        boolean newer = known.isBehind(told) || self == NodeType.CLIENT && known.isContinuedBy(told);
-        if (believed && newer && !endedLogs.include(told.logId(), known)) {
+        if (told.number() == 0 || logs.hasEnded(told.logId(), known) || !believes(from, told, known)) {
+            return;
+        }
+        if (known.areOfOtherLogThan(told.logId())) {
+            logs.told(from, told, known, nowNanos);
+        } else if (known.isBehind(told)) {
             node.adopt(told, nowNanos);
         }
+    }
+
+    /**
+     * Returns whether a sender's word about a log counts. A node without an acceptor may remember a log that no longer
+     * exists. So its word never brings an acceptor into a log or out of one, and never stops a node.
+     */
+    private boolean believes(Peer from, Memberships told, Memberships known) {
+        return from.node.type().hosts(RoleType.ACCEPTOR) || known.number() > 0 && known.logId().equals(told.logId())
+                || !self.hosts(RoleType.ACCEPTOR) && node.fits(told);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.synod.runtime;
 
 import io.synod.protocol.Levels;
+import io.synod.protocol.LogId;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.membership.Memberships;
@@ -36,6 +37,12 @@ public final class IncompatibleNodeException extends RuntimeException {
                 + (log.continues().isKnown() ? "log " + log.continues() + after : "no other")
                 + ", and this node is configured with paxos.cluster.continues=" + configured
                 + ": give every service the same value");
+    }
+
+    static IncompatibleNodeException ofEndedLog(LogId ended, Memberships successor) {
+        return new IncompatibleNodeException("this node's store is of log " + ended + ", which has ended: log "
+                + successor.logId() + " continues it. Stop this node for good, or empty its directory and add it to the"
+                + " members again");
     }
 
     /** Returns only the message, because health reports, logs and commands show this text to operators. */

@@ -57,6 +57,7 @@ public final class Node {
     private final Seals seals;
     private final PeerLinks links;
     private final Outbox outbox;
+    private final LogFinder logs;
     private final Inbox inbox;
     private final EffectRunner runner;
     private volatile Memberships memberships;
@@ -112,7 +113,8 @@ public final class Node {
         this.links = new PeerLinks(settings, guard, counters);
         links.use(memberships, memberships);
         this.outbox = new Outbox(settings, guard, links, seals, network, counters, memberships);
-        this.inbox = new Inbox(settings, guard, links, seals, outbox, this, counters, rules);
+        this.logs = new LogFinder(settings, rules);
+        this.inbox = new Inbox(settings, guard, links, seals, outbox, this, logs, counters, rules);
         this.runner = new EffectRunner(storage, outputs, this::post, commitListener(), settings.bounds(), counters);
     }
 
@@ -189,6 +191,7 @@ public final class Node {
                 }
                 deliverLocal(nowNanos);
             }
+            changeLog(nowNanos);
             reportBacklog();
             outbox.endRound();
             inbox.expire(nowNanos);
@@ -205,8 +208,50 @@ public final class Node {
         // Repeat, because a role that is told of new memberships may in turn record still newer memberships.
         for (Memberships recorded = effects.memberships(); recorded != null; recorded = effects.memberships()) {
             effects.adopted();
-            adopt(recorded, nowNanos);
+            // A learner may still deliver its own log's changes of members while the node is in another log.
+            if (!memberships.areOfOtherLogThan(recorded.logId()) || recorded.logId().equals(storedLog())) {
+                adopt(recorded, nowNanos);
+            }
         }
+    }
+
+    /**
+     * Changes to the log that the {@link LogFinder} has found, if any (rule R2). The change waits until the effects of
+     * the round are carried out, because their messages must not leave under the name of the new log.
+     */
+    private void changeLog(long nowNanos) {
+        Memberships other = effects.isEmpty() ? logs.takeFound() : null;
+        if (other == null) {
+            return;
+        }
+        if (!storedLog().isKnown()) {
+            adopt(other, nowNanos);
+            guard.forEachConfigured(Peer::resetLink);
+            // Peers answer with the memberships of the new log, in case this node does not know them yet.
+            guard.forEachConfigured(this::tellMemberships);
+        } else if (memberships.isContinuedBy(other)) {
+            throw IncompatibleNodeException.ofEndedLog(memberships.logId(), other);
+        }
+    }
+
+    /** Returns the log that a role's store binds this node to; unknown if the node is free to change logs. */
+    private LogId storedLog() {
+        for (Role role : roles) {
+            if (role.boundLog().isKnown()) {
+                return role.boundLog();
+            }
+        }
+        return LogId.UNKNOWN;
+    }
+
+    /**
+     * Returns whether a log and this node's configuration agree on the log's predecessor (rule M16). Proposers and
+     * clients store nothing of a former log, so any log fits them, however old their configuration is.
+     */
+    boolean fits(Memberships log) {
+        Continuation configured = settings.continuation();
+        return configured == null || settings.type() == NodeType.CLIENT || settings.type() == NodeType.PROPOSER
+                || log.number() == 0 || rules.fits(log, configured);
     }
 
     /** The memberships that the node uses. May be called by any thread. */
@@ -237,8 +282,7 @@ public final class Node {
         // only once, because its later memberships would give the same result.
         boolean wasJudged = memberships.number() > 0 && memberships.logId().equals(newMemberships.logId())
                 && !newMemberships.continues().isKnown();
-        if (configured != null && settings.type() != NodeType.CLIENT && newest.number() > 0 && !wasJudged
-                && !rules.fits(newMemberships, configured)) {
+        if (configured != null && !wasJudged && !fits(newMemberships)) {
             throw IncompatibleNodeException.ofContinuation(newMemberships, configured);
         }
         boolean changed = newMemberships.number() > Math.max(1, memberships.number());

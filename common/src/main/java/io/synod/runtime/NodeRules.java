@@ -1,5 +1,7 @@
 package io.synod.runtime;
 
+import io.synod.protocol.Levels;
+import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.membership.Memberships;
 
@@ -26,6 +28,29 @@ class NodeRules {
      */
     boolean tellsMemberships(int senders, int own) {
         return senders != own;
+    }
+
+    /**
+     * Returns whether the roles may get the messages of a datagram, judging by its log. From level {@link Levels#BOUND}
+     * on, the datagram must name this node's log. Below that level it must not be known to belong to another (rule R1).
+     *
+     * @param bound the log that the datagram names; unknown for none
+     * @param senders the log that the sender is known to belong to; unknown if nothing shows it
+     * @param hasEnded whether the sender's log is known to have a successor
+     */
+    boolean isOfLog(LogId bound, LogId senders, boolean hasEnded, Memberships own) {
+        return own.number() > 0 && own.newest().level() >= Levels.BOUND ? bound.equals(own.logId())
+                : !hasEnded && !own.areOfOtherLogThan(senders);
+    }
+
+    /**
+     * Returns whether a node leaves its log for another log that acceptors name (rule R2).
+     *
+     * @param gone how many acceptors of the node's log name the other log
+     * @param isSilent whether the node has waited in vain for a phase-2 quorum of its own log
+     */
+    boolean leavesLog(int gone, int acceptors, boolean isSilent) {
+        return gone > acceptors / 2 || isSilent;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.synod.runtime;
 
 import io.synod.link.Link;
+import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.codec.Acknowledgement;
@@ -226,10 +227,11 @@ final class Outbox {
 
     /**
      * Sends one small message immediately, to the source address of a received datagram. This is how a challenge
-     * reaches a sender without a configured address: a client, or a node that is neither configured nor a member.
+     * reaches a sender without a configured address: a client, or a node that is neither configured nor a member. The
+     * datagram names no log, because it must not be longer than the datagram that it answers.
      */
-    void sendSingle(NodeId to, SocketAddress address, Message message) {
-        DatagramWriter writer = take();
+    void sendSingle(NodeId to, SocketAddress address, Challenge message) {
+        DatagramWriter writer = take(LogId.UNKNOWN);
         writer.append(message, MessageSize.of(message));
         send(to, DatagramCipher.receiverBytes(to), address, writer);
         pool.addLast(writer);
@@ -323,7 +325,7 @@ final class Outbox {
         if (open.size() >= settings.bounds().openDatagramsMax()) {
             close(open.removeFirst());
         }
-        DatagramWriter writer = take();
+        DatagramWriter writer = take(memberships.logId());
         peer.open = writer;
         open.addLast(peer);
         if (peer.response != null && peer.responsesLeft > 0) {
@@ -379,7 +381,7 @@ final class Outbox {
         writer.begin();
     }
 
-    private DatagramWriter take() {
+    private DatagramWriter take(LogId log) {
         DatagramWriter writer = pool.pollLast();
         if (writer == null) {
             int bytes = settings.datagramBytesMax();
@@ -388,7 +390,7 @@ final class Outbox {
             boolean direct = settings.directBuffers() && settings.keys() == null;
             writer = new DatagramWriter(header, direct ? ByteBuffer.allocateDirect(bytes) : ByteBuffer.allocate(bytes));
         }
-        writer.begin(memberships.newest());
+        writer.begin(memberships.newest(), log);
         return writer;
     }
 }

@@ -1,6 +1,7 @@
 package io.synod.runtime;
 
 import io.synod.link.Link;
+import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.codec.DatagramWriter;
 import io.synod.protocol.message.ChallengeResponse;
@@ -54,10 +55,10 @@ final class Peer {
     private final AtomicLong receivedNanos = new AtomicLong(Long.MIN_VALUE);
 
     /**
-     * Whether the peer is an acceptor that still belongs to an ended log (a log that has a successor). The datagrams of
-     * such a peer are dropped. {@link EndedLogs} sets this flag, and a restart of the peer clears it.
+     * The log of the peer's store, if the peer is an acceptor and has named that log since its start. {@link LogFinder}
+     * sets this field, and uses it for the peer's datagrams that name no log.
      */
-    boolean endedLog;
+    LogId storeLog = LogId.UNKNOWN;
 
     /**
      * The source address of the peer's datagrams. Answers go to this address. The field is null for a configured node,
@@ -166,6 +167,13 @@ final class Peer {
         return sender;
     }
 
+    /** Drops all messages that are on their way to or from the peer over the link. */
+    void resetLink() {
+        if (link != null) {
+            link.onRestart();
+        }
+    }
+
     /**
      * Makes a new incarnation the peer's current incarnation, and retires any former incarnation. The new incarnation's
      * datagrams up to {@code sequence} count as already seen.
@@ -173,12 +181,10 @@ final class Peer {
     void enter(long newIncarnation, long sequence) {
         if (incarnation != 0) {
             retired.add(incarnation);
-            if (link != null) {
-                link.onRestart();
-            }
+            resetLink();
         }
         incarnation = newIncarnation;
-        endedLog = false;
+        storeLog = LogId.UNKNOWN;
         sender = new Sender(node, newIncarnation);
         Arrays.fill(openers, null);
         Arrays.fill(unproven, null);

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  * So old datagrams are rejected even after this node has restarted and forgotten which ones it had seen. An incarnation
  * that was replaced is never admitted again.
  *
- * <p>A <em>stranger</em> is a node that is neither configured nor a member, and has missed a change of members. Like a
- * client, a stranger is challenged and admitted at its source address. This node then sends the memberships to the
- * stranger, but gives none of the stranger's messages to the roles.
+ * <p>A <em>stranger</em> is a node that is neither configured nor a member, and may have missed a change of members
+ * or a recovery. Like a client, a stranger is challenged and admitted at its source address. This node then sends the
+ * memberships to the stranger, but gives none of the stranger's messages to the roles.
  */
 final class PeerGuard {
 
@@ -70,6 +70,8 @@ final class PeerGuard {
 
     private final Map<NodeId, Peer> strangers = new LinkedHashMap<>();
     private int membershipNumber;
+    /** Whether this node's log continues a former log, whose members may still be running. */
+    private boolean continuesLog;
     private @Nullable Peer peer;
     private boolean stranger;
     private boolean knownByAddress;
@@ -93,6 +95,7 @@ final class PeerGuard {
      */
     void use(Memberships memberships) {
         membershipNumber = memberships.number();
+        continuesLog = memberships.continues().isKnown();
         memberships.newest().nodes().forEach(this::know);
         if (memberships.previous() != null) {
             memberships.previous().nodes().forEach(this::know);
@@ -177,8 +180,8 @@ final class PeerGuard {
     }
 
     private @Nullable RejectReason identifyStranger(DatagramReader header) {
-        stranger = settings.type() != NodeType.CLIENT && membershipNumber > 1
-                && header.membershipNumber() < membershipNumber
+        stranger = settings.type() != NodeType.CLIENT
+                && (continuesLog || membershipNumber > 1 && header.membershipNumber() < membershipNumber)
                 && header.senderId() >= 0 && header.senderId() <= Ids.MAX
                 && (header.senderType() == NodeType.REPLICA) == settings.layout().replicas();
         knownByAddress = stranger;
@@ -188,7 +191,7 @@ final class PeerGuard {
 
     /**
      * Returns whether the sender of the current datagram is a stranger: a node that is neither configured nor a member,
-     * and has missed a change of members.
+     * and may have missed a change of members or a recovery.
      */
     boolean isStranger() {
         return stranger;

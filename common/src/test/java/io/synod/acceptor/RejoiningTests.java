@@ -124,6 +124,7 @@ class RejoiningTests {
         Memberships first = tell(formed(Quorums.majority(3)));
         acceptor.rejoin(NOW, effects);
         tell(after(first, put(), NEW, START));
+        give(PROPOSER, new Prepare(BALLOT, START, first.logId()));
         assertThat(give(PROPOSER, new Accept(BALLOT, START - 1, Bytes.EMPTY))).isEmpty();
         assertThat(give(PROPOSER, new Accept(BALLOT, START, Bytes.EMPTY))).singleElement().isInstanceOf(Accepted.class);
         assertThat(view().rejoin())

@@ -10,7 +10,6 @@ import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.Quorums;
-import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.DeregisterLearner;
@@ -189,10 +188,10 @@ class AcceptorTrackerTests {
     }
 
     @Test
-    void beforeTheFirstDeliveryItJoinsTheLogThatMostAcceptorsHold() {
+    void beforeTheFirstDeliveryItJoinsTheLogThatItsNodeChooses() {
         LogId other = new LogId(12);
         harness.say(0, new LearnerRegistered(other, 0, 0, false));
-        harness.say(1, registered(LOG)).say(2, registered(LOG)).round();
+        harness.say(1, registered(LOG)).say(2, registered(LOG)).join(LOG);
         assertThat(harness.learner.logId()).isEqualTo(LOG);
         harness.value(1, 1, 1, VALUE).vote(2, 1, 1, VALUE).round();
         assertThat(harness.deliveredInstances()).containsExactly(1L);
@@ -205,7 +204,7 @@ class AcceptorTrackerTests {
         harness.say(2, LearnerHarness.beaconOf(other, 50, 40)).say(2, new Trimmed(41)).round();
         assertThat(harness.learner.view(harness.now).known()).isZero();
         harness.from(harness.settings.layout().acceptor(1), 999, LearnerHarness.beaconOf(other, 45, 40));
-        harness.round();
+        harness.join(other);
         assertThat(harness.learner.logId()).isEqualTo(other);
         assertThat(harness.learner.view(harness.now).known()).isEqualTo(50);
     }
@@ -217,7 +216,7 @@ class AcceptorTrackerTests {
         assertThat(harness.learner.logId()).isEqualTo(former);
         harness.from(harness.settings.layout().proposer(0), 7,
                 new Heartbeat(LearnerHarness.LOG, LearnerHarness.ballot(1), 950)).round();
-        harness.say(0, registered(LOG)).say(1, registered(LOG)).say(2, registered(LOG)).round();
+        harness.say(0, registered(LOG)).say(1, registered(LOG)).say(2, registered(LOG)).join(LOG);
         assertThat(harness.learner.logId()).isEqualTo(LOG);
         LearnerView view = harness.learner.view(harness.now);
         assertThat(view.known()).isZero();
@@ -241,7 +240,7 @@ class AcceptorTrackerTests {
         tracker.onTrimmedElsewhere(former, 900);
         tracker.onRegistered(0, new LearnerRegistered(LOG, 0, 0, false), 0, new Effects());
         tracker.onRegistered(1, new LearnerRegistered(LOG, 0, 0, false), 0, new Effects());
-        tracker.joinOtherLog();
+        tracker.joinLog(LOG);
         assertThat(tracker.logId()).isEqualTo(LOG);
         assertThat(tracker.trimmedElsewhere()).isZero();
     }
@@ -253,20 +252,21 @@ class AcceptorTrackerTests {
         client.from(client.settings.layout().proposer(0), 7,
                 new Heartbeat(LearnerHarness.LOG, LearnerHarness.ballot(1), 950)).round();
         client.say(1, new LearnerRegistered(LOG, 0, 4, false)).say(2, new LearnerRegistered(LOG, 0, 5, false)).round();
-        client.round();
+        client.join(LOG);
         assertThat(client.outputs(LearnerStarted.class)).containsExactly(new LearnerStarted(LOG, 6));
     }
 
-    /** The client ran while its log was replaced. It would hear nobody any more once the members of the new one change. */
+    /** Its node may have followed a single acceptor that runs on a wrong store. */
     @Test
-    void insideAClientItForgetsTheMembersOfAFormerLog() {
-        LearnerHarness client = new LearnerHarness(LearnerHarness.clientSettings(3)).start();
-        Memberships former = Memberships.formed(Membership
-                .configured(Levels.OLDEST, client.settings.layout(), client.settings.quorums(), 1)
-                .formed(List.of(new StorageId(1, 1), new StorageId(1, 2), new StorageId(1, 3))));
-        client.service(effects -> client.learner.onMemberships(former, client.now, effects));
-        client.register(4);
-        assertThat(client.adopted).isEqualTo(former.ofOtherLog(LOG));
+    void afterADeliveryItCountsVotesByItsOwnMembersWhateverLogItsNodeChooses() {
+        harness.say(0, registered(LOG)).say(1, registered(LOG)).decide(1, VALUE).round();
+        Memberships lone = Memberships.configured(new LogId(12),
+                Membership.configured(Levels.OLDEST, new ClusterLayout(1, 1, 1, false), Quorums.majority(1), 1));
+        harness.service(effects -> harness.learner.onMemberships(lone, harness.now, effects));
+        harness.say(0, registered(LOG)).value(0, 2, 1, VALUE).round();
+        assertThat(harness.deliveredInstances()).containsExactly(1L);
+        harness.vote(1, 2, 1, VALUE).round();
+        assertThat(harness.deliveredInstances()).containsExactly(1L, 2L);
     }
 
     @Test

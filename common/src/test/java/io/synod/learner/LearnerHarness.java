@@ -3,10 +3,12 @@ package io.synod.learner;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.StorageId;
+import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptorBeacon;
@@ -140,6 +142,12 @@ final class LearnerHarness {
     /** The service says something to the learner on the loop. */
     LearnerHarness service(Consumer<Effects> call) {
         return run((_, effects) -> call.accept(effects)).round();
+    }
+
+    /** The learner's node changes to a log. */
+    LearnerHarness join(LogId log) {
+        Membership members = Membership.configured(Levels.OLDEST, settings.layout(), settings.quorums(), 1);
+        return service(effects -> learner.onMemberships(Memberships.configured(log, members), now, effects));
     }
 
     private interface Step {

@@ -62,7 +62,7 @@ class ReportsTests {
                     200 + learner,
                     new Report(new StorageId(1, learner), former, 1_024, List.of(new PrefixHash(1_024, 5))));
         }
-        harness.say(0, new LearnerRegistered(LOG, 0, 0, false)).register(0);
+        harness.join(LOG).say(0, new LearnerRegistered(LOG, 0, 0, false)).register(0);
         assertThat(harness.learner.logId()).isEqualTo(LOG);
         for (long instance = 1; instance <= 1_100; instance++) {
             harness.decide(instance, Bytes.EMPTY);

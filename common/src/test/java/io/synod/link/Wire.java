@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Levels;
+import io.synod.protocol.LogId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.codec.Acknowledgement;
@@ -88,7 +89,8 @@ final class Wire {
     Wire(End from, End to) {
         this.from = from;
         this.to = to;
-        writer.begin(Membership.configured(Levels.LINKS, new ClusterLayout(1, 1, 1, false), Quorums.majority(1), 1));
+        writer.begin(Membership.configured(Levels.LINKS, new ClusterLayout(1, 1, 1, false), Quorums.majority(1), 1),
+                LogId.UNKNOWN);
     }
 
     /** Sends what the near end lets go, as a node does at the end of a round. */

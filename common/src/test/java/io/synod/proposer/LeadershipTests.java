@@ -218,13 +218,13 @@ class LeadershipTests {
 
     /** All acceptors lost their stores and formed a new log while this proposer ran. */
     @Test
-    void aProposerFollowsTheAcceptorsIntoAnotherLogAndForgetsTheFormer() {
+    void aProposerFollowsItsNodeIntoAnotherLogAndForgetsTheFormer() {
         ProposerRig rig = ProposerRig.leader(three());
         LogId other = new LogId(78);
         beaconOfLog(rig, 0, other);
-        assertThat(rig.state()).as("one is no quorum").isEqualTo(Proposer.State.LEADER);
-        assertThat(rig.proposer.view(rig.now).logId()).isEqualTo(ProposerRig.LOG);
         beaconOfLog(rig, 1, other);
+        assertThat(rig.state()).as("the node chooses the log").isEqualTo(Proposer.State.LEADER);
+        rig.join(other);
         assertThat(rig.state()).isEqualTo(Proposer.State.FOLLOWER);
         assertThat(rig.outputs).contains(new LogChanged(ProposerRig.LOG, other));
         assertThat(rig.proposer.view(rig.now).watermark()).isZero();

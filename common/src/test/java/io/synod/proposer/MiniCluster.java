@@ -204,7 +204,10 @@ final class MiniCluster {
         incarnations[proposer] = random.nextLong();
         proposers[proposer] = new Proposer(settings, incarnations[proposer], ProposerRig.random(random.nextLong()));
         wakeNanos[proposer] = Long.MAX_VALUE;
-        act(proposer, (role, out) -> role.onStart(now, out));
+        act(proposer, (role, out) -> {
+            role.onStart(now, out);
+            role.onMemberships(ProposerRig.configured(ProposerRig.LOG, settings), now, out);
+        });
     }
 
     void crash(int proposer) {

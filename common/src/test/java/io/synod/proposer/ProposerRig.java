@@ -3,6 +3,7 @@ package io.synod.proposer;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
@@ -10,6 +11,8 @@ import io.synod.protocol.Quorums;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.entry.EntryWriter;
+import io.synod.protocol.membership.Membership;
+import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accept;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptedEntry;
@@ -55,6 +58,18 @@ final class ProposerRig {
             storageIds[a] = new StorageId(1, 100 + a);
         }
         proposer.onStart(now, effects);
+        join(LOG);
+    }
+
+    /** Returns the memberships of a log whose members are known from the configuration alone. */
+    static Memberships configured(LogId log, ProposerSettings settings) {
+        return Memberships.configured(log,
+                Membership.configured(Levels.OLDEST, settings.layout(), settings.quorums(), 1));
+    }
+
+    /** The proposer's node chooses a log. */
+    void join(LogId log) {
+        proposer.onMemberships(configured(log, settings), now, effects);
         collect();
     }
 

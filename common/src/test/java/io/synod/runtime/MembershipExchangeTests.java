@@ -242,7 +242,7 @@ class MembershipExchangeTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 1", "3, 0"})
+    @CsvSource({"2, 1", "3, 1", "4, 0"})
     void aNodeNamesTheClientsThatDoNotSpeakItsHighestLevel(int clientsHighest, int named) {
         TestCluster.Host member = startOther(Levels.OWN);
         TestCluster.Host client = startClient(new Levels(Levels.OLDEST, clientsHighest));
@@ -281,11 +281,14 @@ class MembershipExchangeTests {
                 first.acceptors(), first.proposers(), first.learners()), Memberships.ALPHA, 40);
         for (Memberships log : List.of(recovered, changed)) {
             TestCluster.Host same = startContinuing(NodeType.LEARNER, new Continuation(ended, 12));
-            TestCluster.Host more = startContinuing(NodeType.PROPOSER, new Continuation(ended, 21));
+            TestCluster.Host more = startContinuing(NodeType.ACCEPTOR, new Continuation(ended, 21));
+            TestCluster.Host storeless = startContinuing(NodeType.PROPOSER, new Continuation(ended, 21));
             adopt(same, log);
             adopt(more, log);
+            adopt(storeless, log);
             cluster.settle();
             assertThat(same.node.failure()).isNull();
+            assertThat(storeless.node.failure()).isNull();
             assertThat(more.node.failure()).isInstanceOf(IncompatibleNodeException.class).hasMessageContainingAll(
                     "continues log " + ended + " after instance 12", "paxos.cluster.continues=" + ended + ":21");
         }

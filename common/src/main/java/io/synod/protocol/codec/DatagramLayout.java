@@ -48,6 +48,15 @@ final class DatagramLayout {
     /** The size of a frame's header: the frame's type (1 byte) and the length of its body (2 bytes). */
     static final int FRAME_BYTES = 3;
 
+    /** The type of the frame that names the datagram's log. That frame must be the first one. */
+    static final int LOG_FRAME_CODE = 126;
+
+    /**
+     * The size of the frame that names the datagram's log. Room for it is reserved at every protocol level, because a
+     * link may cut a message into fragments before the level rises and send them afterwards.
+     */
+    static final int LOG_FRAME_BYTES = FRAME_BYTES + Long.BYTES;
+
     /**
      * The size of a fragment's header: the message's hash (8 bytes) and length (4), the chunk length (2) and the
      * chunk's index (4).
@@ -62,9 +71,9 @@ final class DatagramLayout {
 
     private DatagramLayout() {}
 
-    /** How many bytes of frames fit into a datagram. */
+    /** How many bytes of frames fit into a datagram, beside the frame that names its log. */
     static int roomOf(int datagramBytesMax) {
-        return datagramBytesMax - HEADER_BYTES - CHECK_BYTES_MAX;
+        return datagramBytesMax - HEADER_BYTES - LOG_FRAME_BYTES - CHECK_BYTES_MAX;
     }
 
     /** How many bytes of a message fit into one fragment, given the size of a datagram. */

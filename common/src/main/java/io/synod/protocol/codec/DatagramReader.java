@@ -4,6 +4,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Ids;
 import io.synod.protocol.Levels;
+import io.synod.protocol.LogId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.Quorums;
@@ -49,6 +50,7 @@ public final class DatagramReader {
     private int[] fragments = new int[8];
     private int fragmentCount;
     private int level = Levels.OLDEST;
+    private long log;
 
     /** Creates a reader that accepts the protocol levels that this build speaks. */
     public DatagramReader(long clusterId, ClusterLayout layout) {
@@ -95,6 +97,7 @@ public final class DatagramReader {
         messages.clear();
         fragmentCount = 0;
         linkFrames.clear();
+        log = 0;
         int length = datagram.remaining();
         int checkBytes = sealedExpected ? DatagramCipher.TAG_BYTES : DatagramLayout.CHECK_BYTES;
         end = start + length - checkBytes;
@@ -208,6 +211,14 @@ public final class DatagramReader {
         return buffer.getInt(start + DatagramLayout.MEMBERSHIP_AT);
     }
 
+    /**
+     * Returns the log that the datagram is bound to, once {@link #readMessages} has accepted the datagram. The log is
+     * unknown if the datagram names none, which is always the case below level {@link Levels#BOUND}.
+     */
+    public LogId log() {
+        return new LogId(log);
+    }
+
     /** The datagram's sequence number, 1 or more. */
     public long sequence() {
         return buffer.getLong(start + DatagramLayout.SEQUENCE_AT);
@@ -249,7 +260,18 @@ public final class DatagramReader {
         return null;
     }
 
+    private @Nullable RejectReason readLog(int body, int length) {
+        if (length != Long.BYTES) {
+            return RejectReason.MESSAGE_LENGTH;
+        }
+        log = buffer.getLong(body);
+        return log == 0 || body != start + BYTES_MIN ? RejectReason.MESSAGE_FIELD : null;
+    }
+
     private @Nullable RejectReason readFrame(int typeCode, int body, int length) {
+        if (typeCode == DatagramLayout.LOG_FRAME_CODE && level >= Levels.BOUND && !isOfOtherLevel()) {
+            return readLog(body, length);
+        }
         if (LinkFrames.isCode(typeCode) && level >= Levels.LINKS && !isOfOtherLevel()) {
             reader.reset(buffer, body, body + length);
             return linkFrames.read(typeCode, reader, buffer, body);

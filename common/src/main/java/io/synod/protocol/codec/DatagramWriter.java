@@ -1,6 +1,7 @@
 package io.synod.protocol.codec;
 
 import io.synod.protocol.Levels;
+import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.seal.DatagramCipher;
@@ -16,6 +17,9 @@ public final class DatagramWriter {
     private final CRC32C crc = new CRC32C();
     private int level = Levels.OLDEST;
     private int membershipNumber;
+    private LogId log = LogId.UNKNOWN;
+    /** Where the frames begin that are appended to the datagram. */
+    private int contentsAt;
 
     /**
      * Creates a writer whose datagrams are at most as large as its buffer.
@@ -32,8 +36,11 @@ public final class DatagramWriter {
     /**
      * Begins a new datagram, like {@link #begin()}. This datagram and all later ones carry the number of the given
      * membership, and are written at its protocol level.
+     *
+     * @param ofLog the log that the datagrams name from level {@link Levels#BOUND} on; unknown for none
      */
-    public void begin(Membership newest) {
+    public void begin(Membership newest, LogId ofLog) {
+        log = newest.level() >= Levels.BOUND ? ofLog : LogId.UNKNOWN;
         level = newest.level();
         membershipNumber = newest.number();
         begin();
@@ -54,11 +61,15 @@ public final class DatagramWriter {
                 .putLong(0)
                 .putInt(sender.id())
                 .putInt(membershipNumber);
+        if (log.isKnown()) {
+            buffer.put((byte) DatagramLayout.LOG_FRAME_CODE).putShort((short) Long.BYTES).putLong(log.value());
+        }
+        contentsAt = buffer.position();
         buffer.limit(buffer.capacity() - DatagramLayout.CHECK_BYTES_MAX);
     }
 
     public boolean isEmpty() {
-        return buffer.position() == DatagramLayout.HEADER_BYTES;
+        return buffer.position() == contentsAt;
     }
 
     /**

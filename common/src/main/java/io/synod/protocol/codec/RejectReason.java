@@ -59,11 +59,15 @@ public enum RejectReason {
     NOT_ADMITTED,
     /** The sender knows a newer membership than this node. This node asks the sender for that membership first. */
     OLD_MEMBERSHIP,
-    /**
-     * The sender is an acceptor of a former log. That log has ended, and the cluster's present log has taken over from
-     * it.
-     */
+    /** The sender belongs to a former log. That log has ended, and the cluster's present log has taken over from it. */
     ENDED_LOG,
+    /** The sender belongs to another log than this node, and neither log is known to have taken over from the other. */
+    OTHER_LOG,
+    /**
+     * The datagram names no log, although the protocol level of this node's log requires that. The sender has just
+     * started, or has not learned of that level yet.
+     */
+    UNNAMED_LOG,
     /** A challenge response has a token that this node did not issue, or issued too long ago. */
     TOKEN,
     /** A node of the sender's type may not send this message. */

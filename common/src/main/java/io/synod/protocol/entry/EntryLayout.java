@@ -33,8 +33,8 @@ final class EntryLayout {
 
     static final int KIND_KEYED_ENVELOPE = 125;
     /**
-     * The code of a {@link LogEntry.LevelMark} entry, which says that the log began at protocol level
-     * {@link io.synod.protocol.Levels#LINKS}. Lower levels do not have this kind.
+     * The code of a {@link LogEntry.LevelMark} entry. Levels below {@link io.synod.protocol.Levels#LINKS} do not have
+     * this kind.
      */
     static final int KIND_LEVEL_MARK = 126;
 

@@ -50,10 +50,7 @@ public final class EntryWriter {
         return this;
     }
 
-    /**
-     * Adds a {@link LogEntry.LevelMark}, which says that the log began at protocol level 3. The mark follows the
-     * genesis entry.
-     */
+    /** Adds a {@link LogEntry.LevelMark}. Such marks follow the genesis entry. */
     public EntryWriter levelMark() {
         header(EntryLayout.KIND_LEVEL_MARK, 0);
         return this;

@@ -95,9 +95,9 @@ public sealed interface LogEntry {
     }
 
     /**
-     * Marks a log that was formed at protocol level 3. The mark follows the genesis entry. Learners usually find out a
-     * log's level from the membership entry that raised the level. A log that begins at level 3 has no such entry, so
-     * it needs the mark.
+     * Follows the genesis entry once for each protocol level above 2 at which the log began. Learners normally find out
+     * the log's level from the membership entry that raised the level. A log that begins at a higher level has no such
+     * entry, so it needs the marks.
      */
     record LevelMark() implements LogEntry {}
 

@@ -70,10 +70,12 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
      * Returns the memberships for a node that switches to another log. The node keeps the same members until it is told
      * the members of the new log. The membership number is reset to 0, because each log numbers its memberships
      * separately.
+     *
+     * @param level the protocol level at which the node speaks until it is told the level of the new log
      */
-    public Memberships ofOtherLog(LogId other) {
+    public Memberships ofOtherLog(LogId other, int level) {
         Membership configured =
-                new Membership(0, newest.level(), newest.replicas(), newest.quorums(), newest.trimQuorum(),
+                new Membership(0, level, newest.replicas(), newest.quorums(), newest.trimQuorum(),
                         newest.acceptors(), newest.proposers(), newest.learners());
         return configured(other, configured);
     }
@@ -190,6 +192,11 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
      */
     public boolean isBehind(Memberships other) {
         return other.number() > number() && (!logId.isKnown() || logId.equals(other.logId));
+    }
+
+    /** Returns whether these memberships belong to another log than {@code log}. An unknown log differs from none. */
+    public boolean areOfOtherLogThan(LogId log) {
+        return logId.isKnown() && log.isKnown() && !logId.equals(log);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.synod.protocol.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.protocol.Levels;
+import io.synod.protocol.LogId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.membership.Membership;
@@ -48,7 +49,7 @@ class CodecRoundTripTests {
     void everyMessageComesBackAsItWas(MessageType type) {
         Samples samples = new Samples(new Random(type.code()), 200);
         DatagramWriter writer = new DatagramWriter(SENDER, ByteBuffer.allocateDirect(8_972));
-        writer.begin(NEWEST);
+        writer.begin(NEWEST, LogId.UNKNOWN);
         DatagramReader reader = new DatagramReader(77, Samples.LAYOUT, LEVELS);
         for (int i = 0; i < 2_000; i++) {
             Message message = samples.draw(type);
@@ -72,7 +73,7 @@ class CodecRoundTripTests {
     void manyMessagesShareADatagramAndKeepTheirOrder() {
         Samples samples = new Samples(new Random(1), 20);
         DatagramWriter writer = new DatagramWriter(SENDER, ByteBuffer.allocate(1_472));
-        writer.begin(NEWEST);
+        writer.begin(NEWEST, LogId.UNKNOWN);
         DatagramReader reader = new DatagramReader(77, Samples.LAYOUT, LEVELS);
         for (int round = 0; round < 200; round++) {
             List<Message> sent = new ArrayList<>();

@@ -82,10 +82,14 @@ final class DropLog implements AutoCloseable {
                     log.warn("Rejected {} datagrams since the last such line: version. Their senders speak another"
                             + " protocol level: all nodes must run versions of Synod that know each other (docs/operations.md,"
                             + " Upgrading)", more);
-            case OLD_MEMBERSHIP -> log.debug("Rejected {} datagrams: {}", more, reason.tag());
+            case OLD_MEMBERSHIP, UNNAMED_LOG -> log.debug("Rejected {} datagrams: {}", more, reason.tag());
             case ENDED_LOG ->
-                    log.warn("Rejected {} datagrams since the last such line: ended_log. Their senders are acceptors"
-                            + " of a former log (paxos.cluster.continues): stop them", more);
+                    log.warn("Rejected {} datagrams since the last such line: ended_log. Their senders are of a"
+                            + " former log (paxos.cluster.continues). Proposers and clients leave it by themselves; stop"
+                            + " acceptors that stay in it", more);
+            case OTHER_LOG ->
+                    log.warn("Rejected {} datagrams since the last such line: other_log. Their senders are of another"
+                            + " log than this node. If this goes on, one side runs on a wrong data directory", more);
             case KEY_ID -> log.warn("Rejected {} datagrams since the last such line: key_id. They are sealed with a key"
                     + " that is not in this node's ring, or their sender used such a key earlier: compare the key files"
                     + " (paxos.security.key-file)", more);

@@ -146,7 +146,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
                 mistakes, faults, trace);
         this.upgrade = new Upgrade(events, random.fork("upgrade"), options.members(), this, members, mistakes, faults);
         this.recoveries = new Recoveries(events, random.fork("recoveries"), options.members().recoveryNanosMean(), this,
-                hostedRoles, layout, checker, learnerStores, this::continueAfter, faults);
+                layout, checker, learnerStores, this::continueAfter, faults);
     }
 
     /** How many hosts of a type there are, members or not. */
@@ -362,7 +362,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         acceptorStores.emptyAll();
         learnerStores.continueAfter(last);
         checker.continueAfter(last);
-        roleFactory.continueWith(former);
+        roleFactory.continueWith(former, checker.log().levelReached());
         members.startAnew();
         mistakes.correctAll();
         Host wrong = mistakes.errs() ? mistakes.pick(host -> host.type() != NodeType.CLIENT) : null;
@@ -448,6 +448,11 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     /** Cuts the link from one host to another. */
     void cut(Host from, Host to, long nanos) {
         network.cut(from.index(), to.index(), events.nowNanos() + nanos);
+    }
+
+    /** Stops all hosts but the survivors, and begins another log from the learners' stores. */
+    void recover(List<Host> survivors) {
+        recoveries.recover(survivors::contains, null);
     }
 
     /** Tells the acceptor on a host to rejoin. */

@@ -7,7 +7,6 @@ import io.synod.learner.LearnerRecovery;
 import io.synod.learner.LearnerSettings;
 import io.synod.proposer.ProposerSettings;
 import io.synod.protocol.ClusterLayout;
-import io.synod.protocol.Levels;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.ProtocolLimits;
@@ -59,6 +58,8 @@ final class RoleFactory {
     private final Roles roles;
     private final Map<NodeId, ClusterLayout> startedAnew = new HashMap<>();
     private @Nullable Continuation continuation;
+    /** The protocol level that the continued part of the former log was raised to; 0 if it was not raised. */
+    private int continuedLevel;
     private final Map<NodeId, Continuation> misconfigured = new HashMap<>();
 
     RoleFactory(Options options, Roles roles) {
@@ -74,7 +75,8 @@ final class RoleFactory {
     }
 
     /** Nodes that start from now on are configured for another log, which takes this over and begins with the first members. */
-    void continueWith(Continuation former) {
+    void continueWith(Continuation former, int level) {
+        continuedLevel = level;
         continuation = former;
         startedAnew.clear();
     }
@@ -194,7 +196,7 @@ final class RoleFactory {
                 .withStored(cluster.storedInstancesMax(), STORED_BYTES_MAX)
                 .withCachedBytes(cluster.tight() ? 0 : CACHED_BYTES_MAX)
                 .withContinuation(continuation)
-                .withFormingLevel(continuation == null ? options.members().formingLevel() : Levels.OLDEST);
+                .withFormingLevel(Math.max(options.members().formingLevel(), continuedLevel));
     }
 
     ProposerSettings proposer(int id) {

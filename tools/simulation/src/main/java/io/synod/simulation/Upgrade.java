@@ -12,12 +12,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator restarts one host after the other with a build that speaks the next protocol level too, goes back on some,
+ * An operator restarts one host after the other with a build that speaks the newest protocol level too, goes back on some,
  * and has the level raised when all run the new build. By mistake one host may keep the old build.
  */
 final class Upgrade {
 
-    private static final Levels OLD_BUILD = new Levels(Levels.OLDEST, Levels.OLDEST);
     private static final Levels NEW_BUILD = Levels.OWN;
     private static final long STEP_NANOS_MAX = 1_000_000_000L;
     private static final double GOES_BACK = 0.1;
@@ -50,7 +49,8 @@ final class Upgrade {
 
     /** Returns what the build speaks that a host starts with. */
     Levels levelsOf(Host host) {
-        return options.upgradeNanos() == 0 || installed.get(host.index()) ? NEW_BUILD : OLD_BUILD;
+        return options.upgradeNanos() == 0 || installed.get(host.index()) ? NEW_BUILD
+                : new Levels(Levels.OLDEST, options.formingLevel());
     }
 
     void start() {
@@ -96,7 +96,7 @@ final class Upgrade {
         }
     }
 
-    /** Asks again and again: a change may be lost with its leader, and a log that continues another begins at the old level. */
+    /** Asks again and again: a change may be lost with its leader, or be left out by a recovery. */
     private void raise() {
         Host old = forgotten;
         if (!raising && old != null) {
@@ -108,6 +108,6 @@ final class Upgrade {
         }
         counts.upgrades += raising ? 0 : 1;
         raising = true;
-        members.raiseLevel(Levels.LINKS);
+        members.raiseLevel(NEW_BUILD.highest());
     }
 }

@@ -6,6 +6,7 @@ import io.synod.learner.Delivered;
 import io.synod.learner.Learner;
 import io.synod.learner.LearnerStopped;
 import io.synod.learner.ReadPoint;
+import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
@@ -52,6 +53,11 @@ final class WatchedRole implements Role {
     @Override
     public RoleType type() {
         return role.type();
+    }
+
+    @Override
+    public LogId boundLog() {
+        return role.boundLog();
     }
 
     @Override
@@ -174,7 +180,8 @@ final class WatchedRole implements Role {
             }
             case PROPOSER -> {
                 for (int i = fromSent; i < effects.now().size(); i++) {
-                    if (effects.now().get(i).message() instanceof Accept accept) {
+                    if (effects.now().get(i).message() instanceof Accept accept
+                            && !checker.isOfLostLog(accept.ballot())) {
                         proposals.proposed(accept);
                     }
                 }

@@ -45,6 +45,16 @@ public final class AcceptorMutants {
         };
     }
 
+    /** Takes the ballot of any accept for a ballot of its own log. */
+    public static Roles acceptsBallotsOfAnyLog() {
+        return roles((settings, recovered, random) -> new Acceptor(settings, recovered, random, new AcceptorRules() {
+            @Override
+            boolean isOfLog(Ballot ballot, Ballot ofHeartbeat) {
+                return true;
+            }
+        }));
+    }
+
     /**
      * As libpaxos: a ballot of the same round and proposer is promised again, whatever its incarnation.
      *

@@ -1,5 +1,6 @@
 package io.synod.runtime;
 
+import io.synod.protocol.LogId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
@@ -42,6 +43,26 @@ public final class NodeMutants {
             @Override
             boolean tellsMemberships(int senders, int own) {
                 return Math.min(senders, own) == 0 && super.tellsMemberships(senders, own);
+            }
+        });
+    }
+
+    /** Nodes act on a datagram whichever log it was sent for. */
+    public static Roles actsOnAnyLog() {
+        return with(_ -> true, new NodeRules() {
+            @Override
+            boolean isOfLog(LogId bound, LogId senders, boolean hasEnded, Memberships own) {
+                return true;
+            }
+        });
+    }
+
+    /** Nodes leave their log only for the log that directly continues it. */
+    public static Roles followsOnlyItsSuccessor() {
+        return with(_ -> true, new NodeRules() {
+            @Override
+            boolean leavesLog(int gone, int acceptors, boolean isSilent) {
+                return false;
             }
         });
     }

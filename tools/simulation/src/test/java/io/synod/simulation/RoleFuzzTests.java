@@ -26,6 +26,7 @@ import io.synod.protocol.codec.DatagramWriter;
 import io.synod.protocol.codec.MessageSize;
 import io.synod.protocol.codec.SenderHeader;
 import io.synod.protocol.membership.Membership;
+import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accept;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.Form;
@@ -115,6 +116,11 @@ class RoleFuzzTests {
         void run() {
             try {
                 role.onStart(nowNanos, effects);
+                if (role.type() == RoleType.PROPOSER) {
+                    role.onMemberships(
+                            Memberships.configured(LOG, Membership.configured(Levels.OLDEST, LAYOUT, QUORUMS, 1)),
+                            nowNanos, effects);
+                }
                 judgeEffects();
                 if (random.nextInt(4) > 0) {
                     prepare();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Builds of neighbouring protocol levels in one cluster (rules M17, M18): this one, and this one held to level 2 or to level 3.
+ * Builds of neighbouring protocol levels in one cluster (rules M17, M18): this one, held to some of its levels.
  */
 @Tag(Tags.MEMBERS)
 class MixedLevelsIT {
@@ -69,14 +69,14 @@ class MixedLevelsIT {
 
     @Test
     void aClusterIsUpgradedNodeByNodeUnderLoad() throws IOException {
-        try (ProcessCluster cluster = up(build(2, 2))) {
-            Synod later = build(2, 3);
+        try (ProcessCluster cluster = up(build(2, 3))) {
+            Synod later = build(2, 4);
             cluster.synod().run("stop", "learner", "1").requireOk();
             later.run("start", "learner", "2").requireOk();
             Synod.Result early = later.run("upgrade");
             assertThat(early.exit()).isEqualTo(3);
             assertThat(early.err()).contains("acceptor-0, acceptor-1, acceptor-2")
-                    .contains("must be of the new version first, which speaks protocol level 3")
+                    .contains("must be of the new version first, which speaks protocol level 4")
                     .doesNotContain("learner-1");
 
             replaceEach(cluster, later);
@@ -90,12 +90,12 @@ class MixedLevelsIT {
                     .contains("would cut off the client at UDP 127.0.0.1:", "--cut-off-clients");
 
             assertThat(later.run("upgrade", "--cut-off-clients").requireOk().out())
-                    .matches("the client at 127.0.0.1:\\d+ is cut off\nall speak protocol level 3 now\n");
+                    .matches("the client at 127.0.0.1:\\d+ is cut off\nall speak protocol level 4 now\n");
             ofNewLibrary.write(CHUNK);
             ofNewLibrary.end().requireOk();
             ofOldLibrary.end();
-            assertThat(later.run("upgrade").requireOk().out()).isEqualTo("all speak protocol level 3 already\n");
-            requireRefused(cluster.synod(), "the cluster speaks protocol level 3, and this build speaks only 2");
+            assertThat(later.run("upgrade").requireOk().out()).isEqualTo("all speak protocol level 4 already\n");
+            requireRefused(cluster.synod(), "the cluster speaks protocol level 4, and this build speaks 2 and 3");
         }
     }
 

@@ -5,6 +5,7 @@ import io.synod.learner.Delivered;
 import io.synod.learner.LearnerRestored;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.LearnerStopped;
+import io.synod.protocol.Ballot;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Ids;
 import io.synod.protocol.LogId;
@@ -23,6 +24,7 @@ import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.PrefixHash;
+import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
 import io.synod.protocol.message.Report;
 import io.synod.protocol.message.TrimState;
@@ -62,6 +64,7 @@ public final class ClusterChecker {
     private long takenOver;
     private final List<LearnerMirror> learners;
     private final Map<Long, Long> hashes = new TreeMap<>();
+    private final Map<Ballot, LogId> logsOfBallots = new TreeMap<>();
 
     /**
      * @param spares how many acceptors there are beside the first members
@@ -112,6 +115,12 @@ public final class ClusterChecker {
     /** Whether a log was lost with the stores of all acceptors. */
     public boolean isLost(LogId log) {
         return formation.isLost(log);
+    }
+
+    /** Whether a ballot was drawn for a log that has been lost since. */
+    public boolean isOfLostLog(Ballot ballot) {
+        LogId drawnFor = logsOfBallots.get(ballot);
+        return drawnFor != null && isLost(drawnFor);
     }
 
     /** The log that was formed, or {@link LogId#UNKNOWN}. */
@@ -253,6 +262,9 @@ public final class ClusterChecker {
             case AcceptorWrite.BatchAccepted accepted -> {
                 mirror.writeAccept(accepted.ballot(), accepted.instance(), accepted.batch());
                 voted(acceptor, mirror);
+                checks.that(!isOfLostLog(accepted.ballot()), "R1",
+                        "acceptor %d accepts in instance %d at %s, a ballot of a former log", acceptor,
+                        accepted.instance(), accepted.ballot());
                 checks.that(
                         log.decided().members().votes(acceptor, mirror.known(acceptor), accepted.instance()),
                         "M6",
@@ -344,8 +356,16 @@ public final class ClusterChecker {
                             accepted.instance());
                 }
             }
-            case Accept accept ->
+            case Prepare prepare -> {
+                LogId before = logsOfBallots.put(prepare.ballot(), prepare.logId());
+                checks.that(before == null || before.equals(prepare.logId()), "R3", "%s uses %s in the logs %s and %s",
+                        from, prepare.ballot(), before, prepare.logId());
+            }
+            case Accept accept -> {
+                if (!isOfLostLog(accept.ballot())) {
                     log.decided().proposed(accept.ballot(), accept.instance(), accept.value().checksum());
+                }
+            }
             case Form form -> sender(from.id()).checkKnown(from.id(), form.storageId());
             case FormReply reply -> {
                 sender(from.id()).checkKnown(to.id(), reply.noted());

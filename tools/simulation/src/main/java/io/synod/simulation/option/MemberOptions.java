@@ -12,7 +12,7 @@ import io.synod.simulation.random.SeededRandom;
  * @param distance how many instances after the one in which they are decided members take over
  * @param recoveryNanosMean the mean time between two losses of all acceptors' stores, after each of which another log continues from what
  *     learners or a backup have; 0 for never
- * @param upgradeNanos when nodes begin to be restarted with a build that speaks the next protocol level; 0 for never
+ * @param upgradeNanos when nodes begin to be restarted with a build that speaks the newest protocol level; 0 for never
  * @param mistakeShare how often, of 1, an operator makes a mistake
  * @param formingLevel the protocol level that the first log is formed with
  */
@@ -24,12 +24,12 @@ public record MemberOptions(int spares, int spareLearners, long changeNanosMean,
     private static final long SECOND = 1_000_000_000L;
     private static final int ACCEPTORS_MAX = 5;
 
-    /** So many of the clusters that are not upgraded stay at the oldest level. */
-    private static final double OLDEST_LEVEL_SHARE = 0.25;
+    /** So many of the clusters that are not upgraded stay at the level of an earlier release. */
+    private static final double EARLIER_LEVEL_SHARE = 0.4;
 
     /** With changes of members alone. */
     public MemberOptions(int spares, int spareLearners, long changeNanosMean, int distance) {
-        this(spares, spareLearners, changeNanosMean, distance, 0, 0, 0, Levels.LINKS);
+        this(spares, spareLearners, changeNanosMean, distance, 0, 0, 0, Levels.OWN.highest());
     }
 
     static MemberOptions draw(SeededRandom random, Mix mix, ClusterOptions cluster) {
@@ -45,13 +45,14 @@ public record MemberOptions(int spares, int spareLearners, long changeNanosMean,
                 recovers ? random.between(2 * SECOND, mix == Mix.RECOVERIES ? 10 * SECOND : 30 * SECOND) : 0,
                 upgrades ? random.between(SECOND, 15 * SECOND) : 0,
                 random.pick(0.0, 0.2, 0.5),
-                upgrades || random.fork("level").chance(OLDEST_LEVEL_SHARE) ? Levels.OLDEST : Levels.LINKS);
+                upgrades || random.fork("level").chance(EARLIER_LEVEL_SHARE)
+                        ? random.fork("earlier").pick(Levels.OLDEST, Levels.LINKS) : Levels.OWN.highest());
     }
 
-    /** Returns the same for a cluster that does not stay at the oldest level. */
+    /** Returns the same for a cluster that does not stay at an earlier level. */
     MemberOptions reachingNewestLevel() {
         return new MemberOptions(spares, spareLearners, changeNanosMean, distance, recoveryNanosMean, upgradeNanos,
-                mistakeShare, upgradeNanos > 0 ? formingLevel : Levels.LINKS);
+                mistakeShare, upgradeNanos > 0 ? formingLevel : Levels.OWN.highest());
     }
 
     /** An operation is in every run of its own mix, and in a share of the runs of those mixes that have everything. */
