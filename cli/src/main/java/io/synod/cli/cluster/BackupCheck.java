@@ -9,6 +9,8 @@ import io.synod.protocol.NodeType;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,6 +24,7 @@ public final class BackupCheck {
     private static final String READER = "io.synod.learner.storage.CopyCheck";
     private static final int DAMAGED = 3;
     private static final Pattern HELD = Pattern.compile("^(\\w+) (\\d+) (\\d+)$", Pattern.MULTILINE);
+    private static final Pattern LEVEL = Pattern.compile("^level (\\d+)$", Pattern.MULTILINE);
     private static final int FAULTS_NAMED_MAX = 5;
 
     private BackupCheck() {}
@@ -67,25 +70,37 @@ public final class BackupCheck {
                     + " lists no checksums, so only the learner's program can "
                     + "check it, and that program is not installed here");
         }
-        Process reader = new ProcessBuilder(Installation.java().toString(), "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED", "-cp", classPath(), READER, backup.path().toString())
-                .redirectErrorStream(true).start();
-        String said = new String(reader.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        int status = reader.onExit().join().exitValue();
-        Matcher held = HELD.matcher(said);
-        if (status == DAMAGED) {
-            throw damaged(called, said);
-        }
-        if (status != 0 || !held.find()) {
-            throw new CommandFailure(ExitStatus.FAILED,
-                    called + " could not be checked: its reader ended with status " + status + ": " + said);
-        }
+        Matcher held = read(backup.path(), called, HELD);
         Continuation noted = backup.note().continues();
         if (!noted.ends(LogId.parse(held.group(1))) || Long.parseLong(held.group(3)) < noted.instance()) {
             throw damaged(called, "it should hold " + backup.note().extent() + ", and holds log " + held.group(1)
                     + " up to instance " + held.group(3));
         }
         return backup.note().beginningAt(Long.parseLong(held.group(2)));
+    }
+
+    /** Returns the protocol level at which a log begins that takes over a backup's instances up to {@code last}. */
+    static int levelAfter(Path backup, long last, String called) throws IOException {
+        return Integer.parseInt(read(backup, called, LEVEL, Long.toString(last)).group(1));
+    }
+
+    /** Runs the learner's program on a backup, and returns the line of its output that has the expected form. */
+    private static Matcher read(Path backup, String called, Pattern expected, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(Installation.java().toString(), "-XX:+UseSerialGC",
+                "--enable-native-access=ALL-UNNAMED", "-cp", classPath(), READER, backup.toString()));
+        command.addAll(List.of(arguments));
+        Process reader = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String said = new String(reader.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        int status = reader.onExit().join().exitValue();
+        Matcher line = expected.matcher(said);
+        if (status == DAMAGED) {
+            throw damaged(called, said);
+        }
+        if (status != 0 || !line.find()) {
+            throw new CommandFailure(ExitStatus.FAILED,
+                    called + " could not be checked: its reader ended with status " + status + ": " + said);
+        }
+        return line;
     }
 
     private static CommandFailure damaged(String called, String what) {

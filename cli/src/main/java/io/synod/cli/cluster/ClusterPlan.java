@@ -38,11 +38,12 @@ import org.jspecify.annotations.Nullable;
  * @param memory whether acceptors and learners remember only in memory
  * @param sealed whether datagrams are sealed with the keys in the data directory
  * @param continuation what the log takes over from former ones; null for nothing
+ * @param formingLevel the protocol level at which the log is formed; null for the default
  * @param free ids below those numbers that nobody has, as those of members that were removed
  */
 record ClusterPlan(String name, int acceptors, int proposers, int learners, int replicas, int portOffset,
         @Nullable Integer trimmer, Quorums quorums, ClusterTiming timing, boolean memory, boolean sealed,
-        @Nullable Continuation continuation, Set<ServiceName> free) {
+        @Nullable Continuation continuation, @Nullable Integer formingLevel, Set<ServiceName> free) {
 
     static final int NO_TRIMMER = -1;
     static final String HOST = "127.0.0.1";
@@ -51,6 +52,7 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
 
     private static final String CLUSTER = "paxos.cluster.";
     private static final String CONTINUES = CLUSTER + "continues";
+    private static final String FORMING_LEVEL = CLUSTER + "forming-level";
     private static final String QUORUM = "paxos.quorum.";
     private static final String STORAGE = "paxos.acceptor.storage";
     private static final String LEARNER_STORAGE = "paxos.learner.storage";
@@ -83,7 +85,7 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
             @Nullable Integer trimmer, Quorums quorums, ClusterTiming timing, boolean memory, boolean sealed,
             @Nullable Continuation continuation) {
         this(name, acceptors, proposers, learners, replicas, portOffset, trimmer, quorums, timing, memory, sealed,
-                continuation, Set.of());
+                continuation, null, Set.of());
     }
 
     /** A plan of a log that begins with instance 1. */
@@ -93,10 +95,10 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
                 null);
     }
 
-    /** Returns the same for a cluster of a name, whose new log continues a former one. */
-    ClusterPlan continuing(String newName, Continuation former) {
+    /** Returns the same for a cluster of a name, whose new log continues a former one at a protocol level. */
+    ClusterPlan continuing(String newName, Continuation former, int level) {
         return new ClusterPlan(newName, acceptors, proposers, learners, replicas, portOffset, trimmer, quorums, timing,
-                memory, sealed, former, free);
+                memory, sealed, former, level, free);
     }
 
     /** Returns the same with one more process, or with one less. */
@@ -113,7 +115,7 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
         return new ClusterPlan(name, most(NodeType.ACCEPTOR, service), most(NodeType.PROPOSER, service),
                 most(NodeType.LEARNER, service), most(NodeType.REPLICA, service), portOffset, trimmer, newQuorums,
                 timing,
-                memory, sealed, continuation, nobody);
+                memory, sealed, continuation, formingLevel, nobody);
     }
 
     private int most(NodeType type, ServiceName service) {
@@ -206,6 +208,9 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
         if (continuation != null) {
             lines.add(CONTINUES + "=" + continuation);
         }
+        if (formingLevel != null) {
+            lines.add(FORMING_LEVEL + "=" + formingLevel);
+        }
         lines.add(QUORUM + "phase1=" + quorums.phase1());
         lines.add(QUORUM + "phase2=" + quorums.phase2());
         lines.addAll(timing.toLines());
@@ -248,7 +253,7 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
                 replicas ? layout.acceptors() : 0, portOffset, file.number(TRIMMER),
                 file.quorums(), file.timing(),
                 storage == null || storage.equals("memory"),
-                file.property(KEY_FILE) != null, file.continuation(),
+                file.property(KEY_FILE) != null, file.continuation(), file.number(FORMING_LEVEL),
                 free(file));
     }
 
@@ -266,7 +271,7 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
         }
         return new ClusterPlan(name, count.applyAsInt(NodeType.ACCEPTOR), count.applyAsInt(NodeType.PROPOSER),
                 count.applyAsInt(NodeType.LEARNER), count.applyAsInt(NodeType.REPLICA), portOffset, null, quorums,
-                ClusterTiming.USUAL, false, true, null, free);
+                ClusterTiming.USUAL, false, true, null, null, free);
     }
 
     private static Set<ServiceName> free(ClusterFile file) {

@@ -11,6 +11,7 @@ import io.synod.cluster.ServiceCalls;
 import io.synod.health.ClusterReport;
 import io.synod.health.ServiceReport;
 import io.synod.health.Verdict;
+import io.synod.protocol.Levels;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
@@ -71,9 +72,11 @@ final class DistantNewLog {
      * Continues from what the learners have stored.
      *
      * @param emptied the ids of the learners that begin empty
+     * @param level the protocol level that the former log has reached
      * @return the members, once they take values
      */
-    Roster fromLearners(List<Integer> emptied) {
+    Roster fromLearners(List<Integer> emptied, int level) {
+        keepLevel(level);
         Function<Sighting, String> data = member -> emptied.contains(member.node().id()) ? "none" : "own";
         members.forEach(member -> step(member, "check", data, "nothing was changed"));
         return begin(data);
@@ -90,15 +93,36 @@ final class DistantNewLog {
         order.put("bytes", files.values().stream().mapToLong(FileSum::bytes).sum());
         Function<Sighting, String> data = _ -> "backup";
         members.forEach(member -> step(member, "check", data, "nothing was changed"));
+        int level = Levels.OLDEST;
         for (Sighting learner : members) {
             if (learner.node().type().hosts(RoleType.LEARNER)) {
                 files.forEach((file, sum) -> upload(new Rest(learner, calls), backup.path(), file, sum));
-                step(learner, "stage", data, "nothing was changed");
+                level = step(learner, "stage", data, "nothing was changed").body().path("level").asInt(level);
                 progress.line(learner.node() + " has the backup, and has read it");
             }
         }
+        keepLevel(level);
         lastCheck.run();
         return begin(data);
+    }
+
+    /**
+     * Orders the protocol level of the new log. All acceptors must form the log at one level, and those of earlier
+     * releases take no such order.
+     */
+    private void keepLevel(int level) {
+        List<NodeId> older = members.stream()
+                .filter(member -> member.view().at("/node/levels/highest").asInt(0) < Levels.BOUND)
+                .map(Sighting::node).toList();
+        if (older.isEmpty()) {
+            order.put("level", level);
+        } else if (level >= Levels.BOUND) {
+            throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: the log is at protocol level " + level
+                    + ", which " + older + " cannot speak; replace them by the present version first");
+        } else {
+            progress.line(older + " are of an earlier version, so the new log begins at protocol level "
+                    + Levels.OLDEST + "; 'synod upgrade' raises that.");
+        }
     }
 
     private void upload(Rest learner, Path backup, String file, FileSum sum) {
@@ -124,11 +148,13 @@ final class DistantNewLog {
     }
 
     /** @param otherwise how the cluster is left if the step fails */
-    private void step(Sighting member, String step, Function<Sighting, String> data, String otherwise) {
+    private Rest.Answer step(Sighting member, String step, Function<Sighting, String> data, String otherwise) {
         Rest rest = new Rest(member, calls);
         String request = order.deepCopy().put("step", step).put("learner", data.apply(member)).toString();
         try {
-            require(rest, rest.post(PATH, request, step.equals("stage") ? STAGE_MAX : ANSWER_MAX), otherwise);
+            Rest.Answer answer = rest.post(PATH, request, step.equals("stage") ? STAGE_MAX : ANSWER_MAX);
+            require(rest, answer, otherwise);
+            return answer;
         } catch (IOException e) {
             throw unreachable(rest, e, otherwise);
         }

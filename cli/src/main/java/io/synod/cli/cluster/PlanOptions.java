@@ -85,7 +85,7 @@ final class PlanOptions {
         requireEither();
         return replicas != null
                 ? new ClusterPlan(name, 0, 0, 0, replicas, or(portOffset, 0), trimmer,
-                        ClusterPlan.quorums(replicas, phase1, phase2), timing(), memory, !plain, null,
+                        ClusterPlan.quorums(replicas, phase1, phase2), timing(), memory, !plain, null, null,
                         replicas == 1 ? Set.of(ClusterPlan.CLIENT_SERVICE) : Set.of())
                 : new ClusterPlan(name, or(acceptors, 3), or(proposers, 1), or(learners, 1), 0, or(portOffset, 0),
                         trimmer, ClusterPlan.quorums(or(acceptors, 3), phase1, phase2), timing(), memory,
@@ -126,7 +126,7 @@ final class PlanOptions {
         return new ClusterPlan(stopped.name(), stopped.acceptors(), or(proposers, stopped.proposers()),
                 or(learners, stopped.learners()), stopped.replicas(), or(portOffset, stopped.portOffset()),
                 trimmer != null ? trimmer : stopped.trimmer(), stopped.quorums(), timing(), false,
-                !plain, stopped.continuation(), stopped.free());
+                !plain, stopped.continuation(), stopped.formingLevel(), stopped.free());
     }
 
     private static void requireSame(String option, @Nullable Integer given, int formedWith, String orNewCluster) {

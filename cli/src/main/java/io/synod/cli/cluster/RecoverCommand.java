@@ -81,7 +81,6 @@ public final class RecoverCommand implements Callable<Integer> {
     static void sayContinued(Continuation continuation, Progress progress) {
         progress.line("The log continues after instance " + continuation.instance() + " (paxos.cluster.continues="
                 + continuation + ").");
-        progress.line("It begins at the oldest protocol level, for older clients; 'synod upgrade' raises that.");
     }
 
     private Continuation recoverElsewhere(Progress progress) throws IOException {
@@ -114,7 +113,7 @@ public final class RecoverCommand implements Callable<Integer> {
         leftOut(roster).forEach(progress::line);
         Continuation continuation = remains.continuation(roster.continuation());
         Roster now = new DistantNewLog(roster, members, continuation, elsewhere.calls(), progress)
-                .fromLearners(lostLearners);
+                .fromLearners(lostLearners, remains.level());
         Site.follow(elsewhere.file(), now, progress::line);
         ClusterState.ofMembers(now).print(spec.commandLine().getOut());
         return continuation;
@@ -185,7 +184,7 @@ public final class RecoverCommand implements Callable<Integer> {
         remains.account().forEach(progress::line);
         LocalCluster.stop(directory, directory.started());
         moveAway(directory, plan, continuation, progress);
-        ClusterPlan next = plan.continuing(plan.name(), continuation);
+        ClusterPlan next = plan.continuing(plan.name(), continuation, remains.level());
         directory.write(next);
         disk.sync(directory.planFile());
         disk.syncParent(directory.planFile());

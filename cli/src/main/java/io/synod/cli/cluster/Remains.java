@@ -184,6 +184,11 @@ record Remains(ClusterState state, List<Integer> lostAcceptors, List<Integer> lo
         return Continuation.of(log(furthest()), durable(), own);
     }
 
+    /** Returns the protocol level that the log has reached where the new log takes over. */
+    int level() {
+        return furthest().logLevel();
+    }
+
     private ServiceState furthest() {
         return learners().stream().max(Comparator.comparingLong(ServiceState::durable)).orElseThrow();
     }

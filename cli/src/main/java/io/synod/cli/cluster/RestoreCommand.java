@@ -80,7 +80,9 @@ public final class RestoreCommand implements Callable<Integer> {
         }
         DataDirectory target = data.directory();
         try (CommandLock _ = directory.lockToRead()) {
-            ClusterPlan plan = plan(directory.read().note());
+            BackupNote note = directory.read().note();
+            var _ = continuation(note);
+            ClusterPlan plan = plan(note);
             requireNoCluster(target);
             PortOwners.requireFree(plan, plan.services());
         }
@@ -100,7 +102,11 @@ public final class RestoreCommand implements Callable<Integer> {
             try (CommandLock _ = directory.lockToRead()) {
                 Backup source = directory.read();
                 NodeType type = plan(source.note()).replicas() > 0 ? NodeType.REPLICA : NodeType.LEARNER;
-                plan = plan(restoration.copy(source, type, "the backup in " + backup));
+                String called = "the backup in " + backup;
+                BackupNote note = restoration.copy(source, type, called);
+                Continuation continuation = continuation(note);
+                plan = plan(note).continuing(note.cluster(), continuation,
+                        BackupCheck.levelAfter(source.path(), continuation.instance(), called));
             }
             restoration.place(plan);
             StartUp.prepare(target, plan, progress, START_SECONDS_MAX).startAll();
@@ -155,7 +161,7 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     private ClusterPlan plan(BackupNote note) {
-        return Restoration.plan(note, acceptors, portOffset).continuing(note.cluster(), continuation(note));
+        return Restoration.plan(note, acceptors, portOffset);
     }
 
     private static void requireNoCluster(DataDirectory target) {

@@ -4,6 +4,7 @@ import io.synod.health.ServiceReport;
 import io.synod.health.ServiceReport.Presence;
 import io.synod.health.ServiceView;
 import io.synod.health.Survey;
+import io.synod.protocol.Levels;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
@@ -103,6 +104,14 @@ record ServiceState(ServiceName name, @Nullable ServiceProcess process, ServiceR
     /** Returns the highest protocol level that the process speaks; 0 if it does not say. */
     int highestLevel() {
         return view.at("/node/levels/highest").asInt(0);
+    }
+
+    /**
+     * Returns the protocol level at which the learner reads its next instance. Learners of earlier releases say only
+     * the level of their membership.
+     */
+    int logLevel() {
+        return learner().path("level").asInt(view.at("/cluster/level").asInt(Levels.OLDEST));
     }
 
     /** Returns the addresses of the clients that the process hears, and that do not speak its highest protocol level. */

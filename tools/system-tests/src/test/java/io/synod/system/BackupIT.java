@@ -3,6 +3,7 @@ package io.synod.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.Replicated;
+import io.synod.protocol.Levels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -152,6 +153,7 @@ class BackupIT {
         String values = "/api/values?log=" + formerLog + "&from=";
         assertThat(cluster.get("learner-0", values + (last + 1)).requireStatus(200).text()).contains("after");
         cluster.get("learner-0", values + (last + 2)).requireStatus(409);
+        assertThat(cluster.paxos("acceptor-0").at("/cluster/level").asInt()).isEqualTo(Levels.OWN.highest());
     }
 
     @Test

@@ -286,6 +286,7 @@ class ProceduresIT {
             acknowledged.addAll(load.acknowledged());
         }
         requireKept(acknowledged, 0, 1, 2);
+        assertThat(hosts.ok("synod upgrade" + CLUSTER)).as("a restore keeps the level").contains("already");
 
         hosts.destroy(address(0));
         hosts.destroy(address(1));
@@ -297,5 +298,6 @@ class ProceduresIT {
         }
         requireKept(acknowledged, 2);
         assertThat(hosts.ok("synod status" + CLUSTER)).contains("1 of 1 acceptors vote");
+        assertThat(hosts.ok("synod upgrade" + CLUSTER)).as("a recovery keeps the level").contains("already");
     }
 }

@@ -1,5 +1,7 @@
 package io.synod.learner.storage;
 
+import io.synod.learner.LogState;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
@@ -36,9 +38,7 @@ public final class CopyCheck {
         for (Path checkpoint : CheckpointStore.filesIn(directory.resolve(CheckpointStore.DIRECTORY))) {
             CheckpointStore.requireReadable(checkpoint);
         }
-        Path store = directory.resolve("store");
-        StoreIdentity identity = StoreIdentity.read(store.resolve(StoreDirectory.IDENTITY));
-        try (RocksLogTable table = RocksLogTable.openToRead(store.resolve("engine"), identity)) {
+        try (RocksLogTable table = open(directory)) {
             LogTable.Loaded loaded = table.load();
             String fault = KeptRange.fault(loaded);
             if (!fault.isEmpty()) {
@@ -52,12 +52,45 @@ public final class CopyCheck {
     }
 
     /**
-     * Reads the copy in the directory that the only argument names. The command line has no engine, so it starts this
-     * program for backups that list no checksums. The program prints {@code LOG FIRST LAST}, or describes the damage
-     * and ends with status 3.
+     * Returns the protocol level at which a log begins that takes over a copy's instances up to {@code last}.
+     *
+     * @param directory the copy, on which no learner runs
+     * @param last an instance that the copy holds, or the instance before its first
+     * @throws IOException if something is missing or damaged
+     */
+    public static int levelAfter(Path directory, long last) throws IOException {
+        try (RocksLogTable table = open(directory)) {
+            Long base = table.load().snapshots().floorKey(last);
+            LogState state =
+                    base == null ? LogState.empty() : LogState.of(LogRecords.snapshot(base, table.readSnapshot(base)));
+            for (long instance = state.position() + 1; instance <= last; instance++) {
+                Bytes batch = LogRecords.read(instance, table.read(instance)).batch();
+                var unused = state.apply(instance, batch.checksum(), batch);
+            }
+            return state.nextLevel();
+        } catch (IllegalArgumentException | BufferUnderflowException e) {
+            throw new IOException("a record cannot be understood: " + e, e);
+        }
+    }
+
+    private static RocksLogTable open(Path directory) throws IOException {
+        Path store = directory.resolve("store");
+        return RocksLogTable.openToRead(store.resolve("engine"),
+                StoreIdentity.read(store.resolve(StoreDirectory.IDENTITY)));
+    }
+
+    /**
+     * Reads the copy in the directory that the first argument names. The command line has no engine, so it starts this
+     * program. With no further argument, the program reads the whole copy and prints {@code LOG FIRST LAST}. With an
+     * instance as the second argument, it prints {@code level N}, the result of {@link #levelAfter}. If the copy is
+     * damaged, it describes the damage and ends with status 3.
      */
     public static void main(String[] args) {
         try {
+            if (args.length > 1) {
+                System.out.println("level " + levelAfter(Path.of(args[0]), Long.parseLong(args[1])));
+                return;
+            }
             Held held = read(Path.of(args[0]));
             System.out.println(held.log() + " " + held.first() + " " + held.last());
         } catch (IOException e) {

@@ -103,7 +103,10 @@ public final class AcceptorPart implements RolePart {
                 .withStored(description.storedInstancesMax(), description.storedBytesMax());
     }
 
-    /** A log that continues another may still have clients of the former level, so only an upgrade raises it. */
+    /**
+     * An acceptor cannot know the level of a former log. Unless it is told that level, it takes the oldest, which cuts
+     * off no client of the former log.
+     */
     private static int formingLevel(NodeDescription description) {
         Integer configured = description.properties().find(FORMING_LEVEL);
         Levels spoken = SpokenLevels.ofThisProcess();

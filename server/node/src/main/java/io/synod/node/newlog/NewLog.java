@@ -1,6 +1,7 @@
 package io.synod.node.newlog;
 
 import static io.synod.cluster.PaxosProperties.CONTINUES;
+import static io.synod.cluster.PaxosProperties.FORMING_LEVEL;
 import static io.synod.cluster.PaxosProperties.QUORUM_PHASE1;
 import static io.synod.cluster.PaxosProperties.QUORUM_PHASE2;
 
@@ -19,14 +20,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What all nodes of a new log must agree on.
  *
  * @param continuation what the log takes over from former ones
  * @param members where the datagrams of each member go
+ * @param level the protocol level at which the log is formed; null to leave that to the configuration
  */
-public record NewLog(Continuation continuation, Map<NodeId, PeerAddress> members, int phase1, int phase2) {
+public record NewLog(Continuation continuation, Map<NodeId, PeerAddress> members, int phase1, int phase2,
+        @Nullable Integer level) {
 
     /** @throws IllegalArgumentException if a role has no member, or replicas stand beside other nodes */
     public NewLog {
@@ -48,7 +52,7 @@ public record NewLog(Continuation continuation, Map<NodeId, PeerAddress> members
      * @param members as {@code replica-0=HOST:PORT} with commas between them
      * @throws IllegalArgumentException if a text is wrong
      */
-    public static NewLog parse(String continues, String members, int phase1, int phase2) {
+    public static NewLog parse(String continues, String members, int phase1, int phase2, @Nullable Integer level) {
         Map<NodeId, PeerAddress> addresses = new LinkedHashMap<>();
         for (String member : members.split(",", -1)) {
             String[] parts = member.split("=", 2);
@@ -57,7 +61,7 @@ public record NewLog(Continuation continuation, Map<NodeId, PeerAddress> members
             }
             addresses.put(NodeId.parse(parts[0]), PeerAddress.parse(parts[1].strip()));
         }
-        return new NewLog(Continuation.parse(continues), addresses, phase1, phase2);
+        return new NewLog(Continuation.parse(continues), addresses, phase1, phase2, level);
     }
 
     /** Writes members as {@link #parse} reads them. */
@@ -66,9 +70,10 @@ public record NewLog(Continuation continuation, Map<NodeId, PeerAddress> members
                 .collect(Collectors.joining(","));
     }
 
-    /** Returns the property that says what the log takes over. */
-    Map<String, String> continuationProperty() {
-        return Map.of(CONTINUES.name(), continuation.toString());
+    /** Returns the properties that say what the log takes over, and at which protocol level. */
+    Map<String, String> continuationProperties() {
+        return level == null ? Map.of(CONTINUES.name(), continuation.toString())
+                : Map.of(CONTINUES.name(), continuation.toString(), FORMING_LEVEL.name(), level.toString());
     }
 
     /** Returns the properties that say who the members are. A blank count is one that is not set. */

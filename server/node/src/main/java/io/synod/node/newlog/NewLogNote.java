@@ -54,8 +54,9 @@ public final class NewLogNote {
             }
             if (!note.isEmpty()) {
                 NewLog log = logOf(note);
-                if (superseded(note, SUPERSEDES_CONTINUES).contains(continuation(configured))) {
-                    overrides.putAll(log.continuationProperty());
+                if (superseded(note, SUPERSEDES_CONTINUES).contains(continuation(configured))
+                        || log.continuation().equals(configured.continuation())) {
+                    overrides.putAll(log.continuationProperties());
                 }
                 if (superseded(note, SUPERSEDES_MEMBERS).contains(members(configured))) {
                     overrides.putAll(log.memberProperties());
@@ -70,8 +71,10 @@ public final class NewLogNote {
     }
 
     private static NewLog logOf(Properties note) {
+        String level = note.getProperty("level", "");
         return NewLog.parse(note.getProperty("continues", ""), note.getProperty("members", ""),
-                Integer.parseInt(note.getProperty("phase1", "")), Integer.parseInt(note.getProperty("phase2", "")));
+                Integer.parseInt(note.getProperty("phase1", "")), Integer.parseInt(note.getProperty("phase2", "")),
+                level.isEmpty() ? null : Integer.valueOf(level));
     }
 
     /**
@@ -90,7 +93,8 @@ public final class NewLogNote {
         StoreFiles.write(file, List.of(
                 "# Written for synod recover or synod restore. It wins over the configured values that it supersedes.",
                 "continues=" + log.continuation(), "members=" + NewLog.text(log.members()), "phase1=" + log.phase1(),
-                "phase2=" + log.phase2(), supersedes(former, SUPERSEDES_CONTINUES, continuation(running)),
+                "phase2=" + log.phase2(), "level=" + Objects.toString(log.level(), ""),
+                supersedes(former, SUPERSEDES_CONTINUES, continuation(running)),
                 supersedes(former, SUPERSEDES_MEMBERS, members(running)),
                 isUnused ? UNUSED + "=true" : "# The node has started with this note."));
     }

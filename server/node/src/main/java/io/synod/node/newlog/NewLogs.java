@@ -3,6 +3,7 @@ package io.synod.node.newlog;
 import io.synod.cluster.ConfigurationException;
 import io.synod.cluster.PaxosProperties;
 import io.synod.cluster.StorageKind;
+import io.synod.learner.storage.CopyCheck;
 import io.synod.logging.Logger;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
@@ -87,7 +88,7 @@ public final class NewLogs {
         }
         try {
             var unused = NodeDescription
-                    .of(node.properties().with(next.memberProperties()).with(next.continuationProperty()));
+                    .of(node.properties().with(next.memberProperties()).with(next.continuationProperties()));
         } catch (ConfigurationException e) {
             throw ProblemException.conflict(ProblemType.MEMBERS_STAY,
                     "this node could not start in the new log: " + e.getMessage());
@@ -109,11 +110,13 @@ public final class NewLogs {
     /**
      * Reads the backup that was put, and makes it this learner's.
      *
+     * @return the protocol level that the backup's log has reached where the new log takes over
      * @throws ProblemException if it does not hold what the new log takes over
      */
-    public synchronized void stage(NewLog next) throws IOException {
+    public synchronized int stage(NewLog next) throws IOException {
         requireLearner();
         staged.check(next.continuation(), core.identity().drawStorageId());
+        return CopyCheck.levelAfter(staged.path(), next.continuation().instance());
     }
 
     private void requireLearner() {

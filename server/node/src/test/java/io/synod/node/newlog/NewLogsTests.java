@@ -8,6 +8,7 @@ import io.synod.node.InProcessCluster;
 import io.synod.node.LoneNode;
 import io.synod.node.ServerNode;
 import io.synod.node.part.NodeDescription;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.EventLoop;
@@ -54,7 +55,7 @@ class NewLogsTests {
 
     private NewLog log(Continuation continuation) {
         return NewLog.parse(continuation.toString(), "replica-0=" + addresses.get(0) + ",replica-2=" + addresses.get(2),
-                2, 2);
+                2, 2, Levels.LINKS);
     }
 
     private static InputStream bytes(String text) {
@@ -88,14 +89,26 @@ class NewLogsTests {
                 addresses.get(0) + ",-," + addresses.get(2));
     }
 
+    /** The configured level is that of the cluster's first log, which was upgraded later. */
+    @Test
+    void theNewLogIsFormedAtTheLevelThatWasOrdered() throws IOException {
+        NewLogNote.write(configured("cluster.forming-level=2"), log(FIRST));
+        assertThat(NewLogNote.overrides(configured("cluster.forming-level=2")))
+                .containsEntry("paxos.cluster.forming-level", "3");
+        assertThat(NewLogNote.overrides(configured("cluster.continues=" + FIRST)))
+                .containsEntry("paxos.cluster.forming-level", "3");
+    }
+
     @Test
     void aLogThatTheNodeCouldNotStartInIsRefusedBeforehand() {
         try (ServerNode node = ServerNode.start(configuration("quorum.trim=2"))) {
             NewLogs logs = new NewLogs(node.core());
             String continues = FIRST.toString();
-            assertThatThrownBy(() -> logs.check(NewLog.parse(continues, "replica-0=" + addresses.get(0), 1, 1), 0))
+            assertThatThrownBy(
+                    () -> logs.check(NewLog.parse(continues, "replica-0=" + addresses.get(0), 1, 1, null), 0))
                     .hasMessageContaining("paxos.quorum.trim");
-            assertThatThrownBy(() -> logs.check(NewLog.parse(continues, "replica-1=" + addresses.get(1), 1, 1), 0))
+            assertThatThrownBy(
+                    () -> logs.check(NewLog.parse(continues, "replica-1=" + addresses.get(1), 1, 1, null), 0))
                     .hasMessageContaining("do not include replica-0");
             assertThatThrownBy(() -> logs.check(log(FIRST), Long.MAX_VALUE)).hasMessageContaining("has no room");
         }
