@@ -19,6 +19,7 @@ import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
+import io.synod.protocol.message.LogEnded;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.OwnSessions;
@@ -99,6 +100,7 @@ public enum Durability {
             case ReadQuestion unused -> NOW;
             case ReadAnswer unused -> NOW;
             // The node itself sends this message; no role does.
+            case LogEnded unused -> NOW;
             case MembershipUpdate unused -> NOW;
         };
     }

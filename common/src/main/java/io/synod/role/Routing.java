@@ -24,6 +24,7 @@ import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
+import io.synod.protocol.message.LogEnded;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.OwnSessions;
@@ -99,6 +100,7 @@ public enum Routing {
             case LocateKey unused -> CLIENT;
             case Challenge unused -> ANY_NODE;
             case ChallengeResponse unused -> ANY_NODE;
+            case LogEnded unused -> ACCEPTOR;
             case MembershipUpdate unused -> ANY_MEMBER;
         };
     }

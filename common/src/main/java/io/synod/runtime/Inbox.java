@@ -19,6 +19,7 @@ import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
 import io.synod.protocol.message.Heartbeat;
+import io.synod.protocol.message.LogEnded;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.NodeMessage;
@@ -98,8 +99,9 @@ final class Inbox {
             return false;
         }
         List<Message> messages = reader.messages();
+        LogId log = reader.log().isKnown() ? reader.log() : logs.infer(from, messages, node.memberships());
         if (guard.isStranger()) {
-            tellStranger(from, messages);
+            tellStranger(from, log, messages);
             return false;
         }
         // A sender in this process has this node's keys, so its plain text must not look like a lagging key rotation.
@@ -109,7 +111,7 @@ final class Inbox {
             counters.countUnderOtherKey();
         }
         from.highestLevel = Math.max(from.highestLevel, reader.level());
-        boolean isOfLog = isOfOwnLog(from, messages, nowNanos);
+        boolean isOfLog = isOfOwnLog(from, log, messages, nowNanos);
         boolean current = isOfLog && isOfKnownMembership(from, messages, nowNanos);
         if (isOfLog && reader.level() >= Levels.LINKS) {
             links.of(from).onFeedback(reader.linkFrames(), nowNanos);
@@ -148,7 +150,7 @@ final class Inbox {
      * Sends the memberships to a sender that is neither configured nor a member. If the sender was removed from the
      * cluster while it was down, this is how it finds out (rule M24).
      */
-    private void tellStranger(Peer from, List<Message> messages) {
+    private void tellStranger(Peer from, LogId log, List<Message> messages) {
         counters.countRejected(RejectReason.SENDER_ID);
         for (Message message : messages) {
             if (message instanceof Challenge challenge) {
@@ -158,7 +160,7 @@ final class Inbox {
         // Two strangers to each other must not answer each other's memberships for ever.
         if (messages.stream().noneMatch(MembershipUpdate.class::isInstance)
                 || reader.membershipNumber() < node.memberships().number()) {
-            node.tellMemberships(from);
+            node.tellMemberships(from, log);
         }
     }
 
@@ -166,15 +168,13 @@ final class Inbox {
      * Returns whether a datagram belongs to this node's log (rule R1). If it does not, the sender is told this node's
      * memberships, so that whichever node is in the wrong log can leave it.
      */
-    private boolean isOfOwnLog(Peer from, List<Message> messages, long nowNanos) {
+    private boolean isOfOwnLog(Peer from, LogId log, List<Message> messages, long nowNanos) {
         Memberships known = node.memberships();
-        LogId bound = reader.log();
-        LogId log = bound.isKnown() ? bound : logs.infer(from, messages, known);
         boolean hasEnded = logs.hasEnded(log, known);
         if (!hasEnded && log.isKnown() && known.logId().isKnown()) {
             logs.heard(from, log, known, nowNanos);
         }
-        if (rules.isOfLog(bound, log, hasEnded, known)) {
+        if (rules.isOfLog(reader.log(), log, hasEnded, known)) {
             return true;
         }
         boolean isOther = !hasEnded && known.areOfOtherLogThan(log);
@@ -190,8 +190,9 @@ final class Inbox {
                 node.deliver(from.sender(), message, nowNanos);
             }
         }
-        if (!isAnswer) {
-            node.tellMemberships(from);
+        // Two nodes of different logs must not answer each other's memberships for ever.
+        if (!isAnswer || hasEnded && !logs.hasEnded(known.logId(), known)) {
+            node.tellMemberships(from, log);
         }
         return false;
     }
@@ -426,6 +427,8 @@ final class Inbox {
             deliverProbe(from, message, response.token(), nowNanos);
         } else if (message instanceof MembershipUpdate update) {
             adopt(from, update, nowNanos);
+        } else if (message instanceof LogEnded ended) {
+            logs.toldEnded(ended.log(), node.memberships());
         } else if (node.deliver(from.sender(), message, nowNanos)) {
             counters.countMessageReceived();
         } else {

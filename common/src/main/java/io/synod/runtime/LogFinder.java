@@ -18,12 +18,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds out which log a datagram belongs to, and whether the cluster has replaced this node's log by another log (rules
  * R1, R2). A recovery or a restore begins a new log, while proposers and clients may keep running. Such a node changes
- * to another log in three cases:
+ * to another log in these cases:
  *
  * <ul>
- *   <li>The memberships of the other log say that it continues this node's log.
+ *   <li>The node is told the other log's memberships, and knows that its own log has ended.
  *   <li>A majority of this log's acceptors name the other log.
  *   <li>An acceptor names the other log, and for {@link #DOUBT_NANOS} no phase-2 quorum names this node's log.
+ *   <li>The node has left the other log without knowing that it has ended, and a majority of that log's acceptors name
+ *       it again.
  * </ul>
  *
  * A node never changes to a log that it knows to have ended. Safety does not depend on the choice, because a node that
@@ -43,6 +45,10 @@ final class LogFinder {
     private boolean doubts;
     private long doubtNanos;
     private @Nullable Memberships found;
+    /** The memberships of the log that this node has left last. */
+    private @Nullable Memberships left;
+    /** The newest log of this node that is known to have ended. */
+    private LogId ended = LogId.UNKNOWN;
 
     LogFinder(NodeSettings settings, NodeRules rules) {
         this.continuation = settings.continuation();
@@ -56,7 +62,8 @@ final class LogFinder {
      * @param known the memberships that this node knows. They name the predecessor of this node's log
      */
     boolean hasEnded(LogId log, Memberships known) {
-        return continuation != null && continuation.ends(log) || log.isKnown() && log.equals(known.continues());
+        return continuation != null && continuation.ends(log)
+                || log.isKnown() && (log.equals(known.continues()) || log.equals(ended));
     }
 
     /**
@@ -93,7 +100,10 @@ final class LogFinder {
         named[from.node.id()] = log;
         Membership members = known.newest();
         boolean isDue = nowNanos - doubtNanos >= DOUBT_NANOS;
-        if (isDue && count(members, known.logId()) >= members.quorums().phase2()) {
+        if (left != null && left.logId().equals(log) && !isOwn
+                && count(left.newest(), log) > left.newest().acceptors().size() / 2) {
+            found = left;
+        } else if (isDue && count(members, known.logId()) >= members.quorums().phase2()) {
             doubts = false;
         } else if (!isOwn && found == null
                 && rules.leavesLog(count(members, log), members.acceptors().size(), isDue)) {
@@ -104,8 +114,18 @@ final class LogFinder {
     /** Records the memberships of another log that has not ended. */
     void told(Peer from, Memberships other, Memberships known, long nowNanos) {
         heard(from, other.logId(), known, nowNanos);
-        if (known.isContinuedBy(other) || found != null && found.logId().equals(other.logId())) {
+        if (known.isContinuedBy(other)) {
+            ended = known.logId();
+        }
+        if (known.logId().equals(ended) || found != null && found.logId().equals(other.logId())) {
             found = other;
+        }
+    }
+
+    /** Records an acceptor's word that a log has ended. Only this node's own log is remembered. */
+    void toldEnded(LogId log, Memberships known) {
+        if (log.equals(known.logId())) {
+            ended = log;
         }
     }
 
@@ -122,10 +142,13 @@ final class LogFinder {
      * its log.
      */
     @Nullable
-    Memberships takeFound() {
+    Memberships takeFound(Memberships known) {
         Memberships taken = found;
         if (taken != null) {
             found = null;
+            // A node that returns forgets the log in between, or it would go back and forth while both have a quorum.
+            boolean returns = left != null && left.logId().equals(taken.logId());
+            left = returns ? null : known.number() > 0 ? known : left;
             doubts = false;
         }
         return taken;

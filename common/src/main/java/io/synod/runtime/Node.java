@@ -220,7 +220,7 @@ public final class Node {
      * the round are carried out, because their messages must not leave under the name of the new log.
      */
     private void changeLog(long nowNanos) {
-        Memberships other = effects.isEmpty() ? logs.takeFound() : null;
+        Memberships other = effects.isEmpty() ? logs.takeFound(memberships) : null;
         if (other == null) {
             return;
         }
@@ -229,7 +229,7 @@ public final class Node {
             guard.forEachConfigured(Peer::resetLink);
             // Peers answer with the memberships of the new log, in case this node does not know them yet.
             guard.forEachConfigured(this::tellMemberships);
-        } else if (memberships.isContinuedBy(other)) {
+        } else if (logs.hasEnded(memberships.logId(), memberships)) {
             throw IncompatibleNodeException.ofEndedLog(memberships.logId(), other);
         }
     }
@@ -316,8 +316,13 @@ public final class Node {
      * permanently, so they must survive a restart of this node (rule S2).
      */
     void tellMemberships(Peer peer) {
+        tellMemberships(peer, LogId.UNKNOWN);
+    }
+
+    /** Sends this node's memberships to a peer of the given log, and tells the peer if that log has ended. */
+    void tellMemberships(Peer peer, LogId peers) {
         if (runner.isDurable(membershipsCommit)) {
-            outbox.tellMemberships(peer);
+            outbox.tellMemberships(peer, logs.hasEnded(peers, memberships) ? peers : LogId.UNKNOWN);
         }
     }
 

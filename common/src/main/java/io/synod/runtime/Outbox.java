@@ -1,9 +1,11 @@
 package io.synod.runtime;
 
 import io.synod.link.Link;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
+import io.synod.protocol.RoleType;
 import io.synod.protocol.codec.Acknowledgement;
 import io.synod.protocol.codec.DatagramWriter;
 import io.synod.protocol.codec.EncodedMessage;
@@ -15,6 +17,7 @@ import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
+import io.synod.protocol.message.LogEnded;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.seal.DatagramCipher;
@@ -102,9 +105,15 @@ final class Outbox {
     /**
      * Sends the memberships to a peer, at most every 5 ms. The message also asks the peer for any newer memberships. On
      * a client, this method does nothing.
+     *
+     * @param ended the peer's log if that log has ended; otherwise unknown
      */
-    void tellMemberships(Peer peer) {
+    void tellMemberships(Peer peer, LogId ended) {
         if (settings.type() != NodeType.CLIENT && peer.membershipsTold.take(nowNanos)) {
+            if (ended.isKnown() && settings.type().hosts(RoleType.ACCEPTOR)
+                    && memberships.newest().level() >= Levels.BOUND) {
+                post(peer, new LogEnded(ended));
+            }
             post(peer, new MembershipUpdate(memberships));
         }
     }

@@ -47,6 +47,10 @@ class LogFinderTests {
 
     /** Starts an acceptor that has voted in a log. */
     private TestCluster.Host acceptor(int id, Memberships log) {
+        return acceptor(id, log, null);
+    }
+
+    private TestCluster.Host acceptor(int id, Memberships log, @Nullable Continuation configured) {
         RecordingRole role = new RecordingRole(RoleType.ACCEPTOR) {
             @Override
             public LogId boundLog() {
@@ -55,7 +59,7 @@ class LogFinderTests {
         };
         role.onNextRound.add(effects -> effects.adopt(log));
         return cluster.start(NodeSettings.of(NodeType.ACCEPTOR, id, incarnations++, TestCluster.CLUSTER, log.newest()
-                .layout(), TestCluster.DATAGRAM_BYTES).withHeapBuffers(), List.of(role));
+                .layout(), TestCluster.DATAGRAM_BYTES).withHeapBuffers().withContinuation(configured), List.of(role));
     }
 
     private void join(Memberships log) {
@@ -145,6 +149,38 @@ class LogFinderTests {
         assertThat(proposer.role().messages()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {Levels.LINKS, Levels.BOUND})
+    void r2ANodeThatFollowedAWrongAcceptorReturnsWhenItsOwnLogIsBack(int level) {
+        Memberships own = log(level, THREE, 10, null);
+        join(own);
+        Memberships wrong = log(level, ONE, 20, null);
+        TestCluster.Host alone = acceptor(0, wrong);
+        beat(2 * LogFinder.DOUBT_NANOS, alone);
+        assertThat(proposer.node.memberships()).isEqualTo(wrong);
+        beat(5 * LogFinder.DOUBT_NANOS, alone, acceptor(1, own), acceptor(2, own));
+        assertThat(proposer.role().memberships).endsWith(wrong, own).containsOnlyOnce(wrong);
+    }
+
+    /** Two acceptors were cut off during two recoveries, and are a quorum of the oldest log. */
+    @Test
+    void r2NodesOfAnOlderLogThanThePredecessorAreToldThatItHasEnded() {
+        Memberships oldest = log(Levels.BOUND, THREE, 10, null);
+        Memberships between = log(Levels.BOUND, ONE, 20, oldest);
+        Memberships present = log(Levels.BOUND, ONE, 30, between);
+        join(oldest);
+        TestCluster.Host member =
+                acceptor(0, present, new Continuation(between.logId(), 4, new Continuation(oldest.logId(), 4)));
+        TestCluster.Host leftOut = acceptor(1, oldest);
+        beat(3 * LogFinder.DOUBT_NANOS, member, leftOut, acceptor(2, oldest));
+        assertThat(proposer.node.memberships()).isEqualTo(present);
+        for (int i = 0; i < 3; i++) {
+            leftOut.role().sendNextRound(member.name, new Form(new StorageId(1, 11)));
+            beat(2 * BEAT_NANOS);
+        }
+        assertThat(leftOut.node.failure()).hasMessageContaining("which has ended");
+    }
+
     /** The recovery has left the acceptor out, since it seemed to be lost. */
     @ParameterizedTest
     @ValueSource(ints = {Levels.LINKS, Levels.BOUND})
@@ -159,7 +195,7 @@ class LogFinderTests {
             cluster.settle();
         }
         assertThat(leftOut.node.failure()).isInstanceOf(IncompatibleNodeException.class).hasMessageContaining(
-                "log " + ended.logId() + ", which has ended: log " + present.logId() + " continues it");
+                "log " + ended.logId() + ", which has ended: log " + present.logId() + " has taken over");
         assertThat(member.role().messages()).isEmpty();
     }
 }

@@ -8,6 +8,7 @@ import io.synod.cluster.ClusterTiming;
 import io.synod.cluster.ConfigurationException;
 import io.synod.cluster.Ranges;
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.Levels;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
@@ -208,7 +209,8 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
         if (continuation != null) {
             lines.add(CONTINUES + "=" + continuation);
         }
-        if (formingLevel != null) {
+        // The oldest level is the default for a log that continues another, and version 0.2 refuses the property.
+        if (formingLevel != null && (continuation == null || formingLevel > Levels.OLDEST)) {
             lines.add(FORMING_LEVEL + "=" + formingLevel);
         }
         lines.add(QUORUM + "phase1=" + quorums.phase1());

@@ -114,14 +114,15 @@ final class DistantNewLog {
         List<NodeId> older = members.stream()
                 .filter(member -> member.view().at("/node/levels/highest").asInt(0) < Levels.BOUND)
                 .map(Sighting::node).toList();
-        if (older.isEmpty()) {
-            order.put("level", level);
-        } else if (level >= Levels.BOUND) {
+        if (!older.isEmpty() && level >= Levels.BOUND) {
             throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: the log is at protocol level " + level
                     + ", which " + older + " cannot speak; replace them by the present version first");
-        } else {
-            progress.line(older + " are of an earlier version, so the new log begins at protocol level "
-                    + Levels.OLDEST + "; 'synod upgrade' raises that.");
+        }
+        List<NodeId> deaf = older.stream().filter(node -> node.type().hosts(RoleType.ACCEPTOR)).toList();
+        order.put("level", deaf.isEmpty() ? level : Levels.OLDEST);
+        if (!deaf.isEmpty() && level > Levels.OLDEST) {
+            progress.line(deaf + " are of an earlier version, which does not keep the protocol level;"
+                    + " run 'synod upgrade' before applications write to the new log.");
         }
     }
 

@@ -107,11 +107,13 @@ record ServiceState(ServiceName name, @Nullable ServiceProcess process, ServiceR
     }
 
     /**
-     * Returns the protocol level at which the learner reads its next instance. Learners of earlier releases say only
-     * the level of their membership.
+     * Returns the protocol level that the learner's log has reached. The learner may have stored less than the change
+     * that raised its membership's level. It may also read at the level of a former log, which its members never spoke.
      */
     int logLevel() {
-        return learner().path("level").asInt(view.at("/cluster/level").asInt(Levels.OLDEST));
+        int spoken = view.at("/cluster/level").asInt(Levels.OLDEST);
+        int read = learner().path("level").asInt(spoken);
+        return membership() == 0 ? read : Math.min(read, spoken);
     }
 
     /** Returns the addresses of the clients that the process hears, and that do not speak its highest protocol level. */

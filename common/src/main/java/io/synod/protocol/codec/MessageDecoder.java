@@ -32,6 +32,7 @@ import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
+import io.synod.protocol.message.LogEnded;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.OwnSessions;
@@ -114,6 +115,7 @@ final class MessageDecoder {
                             new LocateKey(knownLogId(in), first(in), sessionId(in), number(in), digest(in));
                     case KEY_LOCATED -> keyLocated(in);
                     case MEMBERSHIP -> membership(in);
+                    case LOG_ENDED -> new LogEnded(knownLogId(in));
                     case READ_QUESTION -> new ReadQuestion(in.getLong(), knownLogId(in));
                     case READ_ANSWER ->
                             new ReadAnswer(in.getLong(), knownLogId(in), knownStorageId(in), instance(in));

@@ -27,6 +27,7 @@ import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
+import io.synod.protocol.message.LogEnded;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.OwnSessions;
@@ -159,6 +160,7 @@ final class MessageEncoder {
                 digest(located.value(), out);
             }
             case MembershipUpdate update -> out.put(MembershipBytes.of(update.memberships()));
+            case LogEnded ended -> out.putLong(ended.log().value());
             case ReadQuestion question -> out.putLong(question.number()).putLong(question.logId().value());
             case ReadAnswer answer -> {
                 out.putLong(answer.number()).putLong(answer.logId().value());

@@ -21,6 +21,7 @@ import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
+import io.synod.protocol.message.LogEnded;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.OwnSessions;
@@ -99,6 +100,7 @@ public final class MessageSize {
             case LocateKey unused -> LOG_ID + INSTANCE + SESSION_ID + 8 + DIGEST;
             case KeyLocated unused -> INSTANCE + SESSION_ID + 8 + INSTANCE + 4 + DIGEST;
             case MembershipUpdate update -> MembershipBytes.of(update.memberships()).length;
+            case LogEnded unused -> LOG_ID;
             case ReadQuestion unused -> 8 + LOG_ID;
             case ReadAnswer unused -> 8 + LOG_ID + STORAGE_ID + INSTANCE;
         };

@@ -20,6 +20,7 @@ import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
+import io.synod.protocol.message.LogEnded;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.OwnSessions;
@@ -78,7 +79,8 @@ public enum MessageType {
     KEY_LOCATED(33, KeyLocated.class),
     MEMBERSHIP(34, MembershipUpdate.class),
     READ_QUESTION(35, ReadQuestion.class),
-    READ_ANSWER(36, ReadAnswer.class);
+    READ_ANSWER(36, ReadAnswer.class),
+    LOG_ENDED(37, LogEnded.class);
 
     /** The type code of a frame that holds a fragment of a message instead of a whole message. */
     public static final int FRAGMENT_CODE = 127;
@@ -169,6 +171,7 @@ public enum MessageType {
             case ClockReading unused -> CLOCK_READING;
             case LocateKey unused -> LOCATE_KEY;
             case KeyLocated unused -> KEY_LOCATED;
+            case LogEnded unused -> LOG_ENDED;
             case MembershipUpdate unused -> MEMBERSHIP;
             case ReadQuestion unused -> READ_QUESTION;
             case ReadAnswer unused -> READ_ANSWER;

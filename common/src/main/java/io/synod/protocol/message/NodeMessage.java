@@ -8,4 +8,5 @@ package io.synod.protocol.message;
 public sealed interface NodeMessage extends Message
         permits Challenge,
         ChallengeResponse,
+        LogEnded,
         MembershipUpdate {}

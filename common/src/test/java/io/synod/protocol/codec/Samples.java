@@ -33,6 +33,7 @@ import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
+import io.synod.protocol.message.LogEnded;
 import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.OwnSessions;
@@ -119,6 +120,7 @@ final class Samples {
             case KEY_LOCATED ->
                     new KeyLocated(first(), sessionId(), number(), random.nextInt(3), random.nextInt(5), digest());
             case MEMBERSHIP -> new MembershipUpdate(memberships());
+            case LOG_ENDED -> new LogEnded(new LogId(random.nextLong() | 1));
             case READ_QUESTION -> new ReadQuestion(random.nextLong(), new LogId(random.nextLong() | 1));
             case READ_ANSWER ->
                     new ReadAnswer(random.nextLong(), new LogId(random.nextLong() | 1), storageId(), instance());
