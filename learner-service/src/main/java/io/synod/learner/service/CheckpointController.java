@@ -38,7 +38,8 @@ public final class CheckpointController {
             @RequestParam(defaultValue = "") String name, HttpServletRequest request) throws IOException {
         long instance = CheckpointCalls.instance(named);
         CheckpointCalls.requireWhole(request.getHeader(HttpHeaders.CONTENT_RANGE));
-        CheckpointCalls.Stored stored = calls.put(name, instance, replaced -> {
+        String log = request.getHeader(CheckpointCalls.LOG_HEADER);
+        CheckpointCalls.Stored stored = calls.put(name, instance, log, replaced -> {
             requirePreconditions(request, replaced);
             return request.getInputStream();
         });
@@ -86,7 +87,7 @@ public final class CheckpointController {
         response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
         response.setContentLengthLong(checkpoint.bytes());
         response.setHeader("Synod-Instance", Long.toString(checkpoint.instance()));
-        response.setHeader("Synod-Log", checkpoint.logId().toString());
+        response.setHeader(CheckpointCalls.LOG_HEADER, checkpoint.logId().toString());
         calls.writeTo(checkpoint, response.getOutputStream());
     }
 }

@@ -81,6 +81,16 @@ class CheckpointControllerTests {
                 .andExpect(jsonPath("$.type").value("urn:synod:problem:not-delivered"));
     }
 
+    @Test
+    void anUploadThatNamesAnotherLogStoresNothing() throws Exception {
+        mvc.perform(put("/api/checkpoints/5").header("Synod-Log", new LogId(7).toString()).content("x"))
+                .andExpect(status().isConflict()).andExpect(jsonPath("$.type").value("urn:synod:problem:other-log"));
+        mvc.perform(put("/api/checkpoints/5").header("Synod-Log", "mine").content("x"))
+                .andExpect(status().isBadRequest());
+        mvc.perform(put("/api/checkpoints/5").header("Synod-Log", LOG.toString()).content("x"))
+                .andExpect(status().isCreated());
+    }
+
     /** A resumed upload ({@code curl -C}) sends the rest of a file. */
     @Test
     void aPartOfACheckpointIsRefusedAndWhatWasStoredStays() throws Exception {

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** A learner in another process, called over HTTP. */
 public record HttpLearner(ServiceCalls calls, PeerAddress address) implements LearnerCalls {
 
+    private static final String LOG = "Synod-Log";
     private static final Duration STATE_MAX = Duration.ofSeconds(10);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
     private static final Pattern INSTANCE = Pattern.compile("\"instance\"\\s*:\\s*(\\d{1,18})");
@@ -119,7 +120,7 @@ public record HttpLearner(ServiceCalls calls, PeerAddress address) implements Le
         HttpResponse<byte[]> answer =
                 calls.client().send(request(name, "" + instance).GET().build(),
                         HttpResponse.BodyHandlers.ofByteArray());
-        String log = answer.headers().firstValue("Synod-Log").orElse("");
+        String log = answer.headers().firstValue(LOG).orElse("");
         if (answer.statusCode() != HttpURLConnection.HTTP_OK || !log.matches("[0-9a-f]{16}")) {
             throw new IOException(address + " answers " + answer.statusCode() + " to the request for a snapshot");
         }
@@ -127,8 +128,11 @@ public record HttpLearner(ServiceCalls calls, PeerAddress address) implements Le
     }
 
     @Override
-    public void storeSnapshot(String name, long instance, byte[] state) throws IOException, InterruptedException {
-        HttpRequest request = request(name, "" + instance).PUT(HttpRequest.BodyPublishers.ofByteArray(state)).build();
+    public void storeSnapshot(String name, LogId log, long instance, byte[] state)
+            throws IOException, InterruptedException {
+        // The log is named in a header, because members of 0.3.0 refuse a parameter that they do not know.
+        HttpRequest request = request(name, "" + instance).header(LOG, log.toString())
+                .PUT(HttpRequest.BodyPublishers.ofByteArray(state)).build();
         HttpResponse<byte[]> answer = calls.client().send(request, HttpResponse.BodyHandlers.ofByteArray());
         int status = answer.statusCode();
         if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {

@@ -89,7 +89,8 @@ public interface LearnerCalls {
 
     Loaded loadSnapshot(String name, long instance) throws IOException, InterruptedException;
 
-    void storeSnapshot(String name, long instance, byte[] state) throws IOException, InterruptedException;
+    /** Stores the state after an instance of a log. A learner of another log refuses it. */
+    void storeSnapshot(String name, LogId log, long instance, byte[] state) throws IOException, InterruptedException;
 
     /** Returns what a person does to store a short text as a snapshot at the present end of the log. */
     String howToStore(String name, String text) throws IOException, InterruptedException;

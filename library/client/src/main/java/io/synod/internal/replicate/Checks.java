@@ -89,7 +89,7 @@ final class Checks {
             CompletableFuture<Void> agreed = parts.agreement().begin(report);
             var unused = notices.submit(report).exceptionally(lost -> {
                 parts.agreement().reported(instance, System.nanoTime());
-                return instance;
+                return null;
             });
             if (storesSnapshot && machine.isWhole() && machine.generation() >= 0) {
                 schedule.take(log, instance, machine::save, agreed);

@@ -135,7 +135,7 @@ final class CopyWatch {
         switch (rollout.next(machine.isAhead(), now)) {
             case PROPOSE -> notices.send(new Notice.Proposal(machine.copy().schema()));
             case CATCH_UP -> rollout.onCatchingUp(notices.submit(new Notice.Proposal(machine.copy().schema()))
-                    .thenCompose(parts.progress()::reached).thenRun(this::wake));
+                    .thenCompose(proposal -> parts.progress().reached(proposal.instance())).thenRun(this::wake));
             case ACTIVATE ->
                     Thread.ofPlatform().name("synod-" + parts.name() + "-migration").daemon().start(this::activate);
             case NONE -> {}

@@ -19,17 +19,17 @@ final class Notices {
         this.appender = appender;
     }
 
-    /** Returns the instance that has the notice, or a {@link Failure}. */
-    CompletableFuture<Long> submit(Notice notice) {
-        CompletableFuture<Long> instance = new CompletableFuture<>();
+    /** Returns the log and the instance that have the notice, or a {@link Failure}. */
+    CompletableFuture<ValueOutcome.Decided> submit(Notice notice) {
+        CompletableFuture<ValueOutcome.Decided> place = new CompletableFuture<>();
         appender.submitAside(entries.write(caller, notice), outcome -> {
             if (outcome instanceof ValueOutcome.Decided decided) {
-                instance.complete(decided.instance());
+                place.complete(decided);
             } else {
-                instance.completeExceptionally(Objects.requireNonNull(Failure.of(outcome)));
+                place.completeExceptionally(Objects.requireNonNull(Failure.of(outcome)));
             }
         });
-        return instance;
+        return place;
     }
 
     /** Submits a notice whose loss does no harm, because whoever waits for it asks again. */

@@ -5,6 +5,7 @@ import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.read.Learners;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.submission.ValueOutcome.Decided;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -33,7 +34,7 @@ public final class ObjectAdmin {
 
     /** Asks the running copies for a snapshot, and returns its instance. */
     public long snapshot(Duration wait) throws InterruptedException {
-        long asked = submit(new Notice.SnapshotRequest());
+        long asked = submit(new Notice.SnapshotRequest()).instance();
         for (long end = System.nanoTime() + wait.toNanos(); System.nanoTime() - end < 0; TimeUnit.MILLISECONDS
                 .sleep(LOOK_MILLIS)) {
             SnapshotStore.Newest newest = requireDisks();
@@ -50,13 +51,14 @@ public final class ObjectAdmin {
         SnapshotStore.Newest newest = store.askNewestOfAnyFormat();
         if (newest != null) {
             // This changes nothing, and is refused where the token is not an operator's or no learner answers.
-            store.storeSkips(submit(new Notice.Farewell()), store.skips(learners.all()));
+            Decided now = submit(new Notice.Farewell());
+            store.storeSkips(now.log(), now.instance(), store.skips(learners.all()));
         }
-        long instance = submit(new Notice.Deletion());
+        Decided deletion = submit(new Notice.Deletion());
         if (newest != null) {
-            store.store(instance, new byte[0]);
+            store.store(deletion.log(), deletion.instance(), new byte[0]);
         }
-        return instance;
+        return deletion.instance();
     }
 
     /** Has the copies that start from now on pass over the entry at a position. */
@@ -66,13 +68,13 @@ public final class ObjectAdmin {
                     "a snapshot of '" + name + "' includes " + instance + ":" + index
                             + ": a copy has got past that command, and copies that start now begin after it");
         }
-        long now = submit(new Notice.Farewell());
-        if (instance >= now) {
+        Decided now = submit(new Notice.Farewell());
+        if (instance >= now.instance()) {
             throw new Failure.Refused(RefusalReason.MALFORMED, "the log has no instance " + instance + " yet");
         }
         Set<String> positions = new HashSet<>(store.skips(learners.all()));
         positions.add(instance + ":" + index);
-        store.storeSkips(now, positions);
+        store.storeSkips(now.log(), now.instance(), positions);
     }
 
     /** Returns whether the newest checkpoint has an entry after its snapshot, where a learner has appended it. */
@@ -91,7 +93,7 @@ public final class ObjectAdmin {
         return newest;
     }
 
-    private long submit(Notice notice) throws InterruptedException {
+    private Decided submit(Notice notice) throws InterruptedException {
         try {
             return notices.submit(notice).get();
         } catch (ExecutionException e) {

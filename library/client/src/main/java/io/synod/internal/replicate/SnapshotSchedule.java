@@ -155,7 +155,7 @@ final class SnapshotSchedule {
         try {
             ObjectMachine.Saved saved = current.get();
             Runnable storable = status.onceStorable();
-            inBackground(() -> store(last, saved, storable, agreed));
+            inBackground(() -> store(log, last, saved, storable, agreed));
         } catch (RuntimeException e) {
             status.warnOfState(e);
             tryLater();
@@ -192,8 +192,8 @@ final class SnapshotSchedule {
         return State.IDLE;
     }
 
-    private State store(long at, ObjectMachine.Saved saved, Runnable storable, CompletableFuture<Void> agreed)
-            throws IOException, InterruptedException {
+    private State store(LogId log, long at, ObjectMachine.Saved saved, Runnable storable,
+            CompletableFuture<Void> agreed) throws IOException, InterruptedException {
         try {
             saved.check().run();
             storable.run();
@@ -206,7 +206,7 @@ final class SnapshotSchedule {
             tryLater();
             return State.IDLE;
         }
-        store.store(at, saved.bytes());
+        store.store(log, at, saved.bytes());
         status.clear(CopyStatus.Concern.SNAPSHOTS);
         instance = at;
         pauseNanos = RETRY_NANOS;

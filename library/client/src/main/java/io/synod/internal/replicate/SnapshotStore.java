@@ -76,6 +76,14 @@ final class SnapshotStore {
             this.checkpoint = checkpoint;
         }
 
+        /** Throws if no learner has answered, since silence must not pass for the lack of a checkpoint. */
+        Answers requireAny() throws IOException {
+            if (answering.isEmpty()) {
+                throw new IOException("it is not known whether there is a checkpoint '" + checkpoint + "': " + silent);
+            }
+            return this;
+        }
+
         LearnerCalls.@Nullable Loaded load() throws IOException, InterruptedException {
             return holder == null ? null : holder.loadSnapshot(checkpoint, newest.instance());
         }
@@ -101,8 +109,8 @@ final class SnapshotStore {
      * @throws Failure.LogGone if there is no snapshot, and the beginning of the log is gone
      */
     Found newest() throws IOException, InterruptedException {
-        Answers first = askAll();
-        Answers answers = first.holder == null ? ask(first.answering, name) : first;
+        Answers first = askAll().requireAny();
+        Answers answers = first.holder == null ? ask(first.answering, name).requireAny() : first;
         LearnerCalls.Loaded loaded = answers.load();
         Set<String> skipped = skips(first.answering);
         if (loaded != null) {
@@ -129,7 +137,7 @@ final class SnapshotStore {
 
     /** Returns the positions of the entries that operators have had skipped, as some learners know them. */
     Set<String> skips(List<LearnerCalls> asked) throws IOException, InterruptedException {
-        LearnerCalls.Loaded listed = ask(asked, skips).load();
+        LearnerCalls.Loaded listed = ask(asked, skips).requireAny().load();
         return listed == null ? Set.of()
                 : Set.copyOf(new String(listed.state(), StandardCharsets.UTF_8).lines().toList());
     }
@@ -197,8 +205,8 @@ final class SnapshotStore {
      *
      * @throws IOException if none takes it
      */
-    void store(long instance, byte[] state) throws IOException, InterruptedException {
-        storeAtAll(snapshots, instance, ObjectLayout.checkpointOf(state));
+    void store(LogId log, long instance, byte[] state) throws IOException, InterruptedException {
+        storeAtAll(snapshots, log, instance, ObjectLayout.checkpointOf(state));
     }
 
     /**
@@ -206,14 +214,15 @@ final class SnapshotStore {
      *
      * @throws IOException if none takes them
      */
-    void storeSkips(long instance, Set<String> positions) throws IOException, InterruptedException {
-        storeAtAll(skips, instance, String.join("\n", new TreeSet<>(positions)).getBytes(StandardCharsets.UTF_8));
+    void storeSkips(LogId log, long instance, Set<String> positions) throws IOException, InterruptedException {
+        storeAtAll(skips, log, instance, String.join("\n", new TreeSet<>(positions)).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Learners are called side by side, so that one which is silent delays no other. */
-    private void storeAtAll(String checkpoint, long instance, byte[] bytes) throws IOException, InterruptedException {
+    private void storeAtAll(String checkpoint, LogId log, long instance, byte[] bytes)
+            throws IOException, InterruptedException {
         List<Callable<String>> calls = learners.all().stream()
-                .<Callable<String>>map(learner -> () -> storeAt(learner, checkpoint, instance, bytes)).toList();
+                .<Callable<String>>map(learner -> () -> storeAt(learner, checkpoint, log, instance, bytes)).toList();
         List<String> refusals = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (Future<String> call : threads.invokeAll(calls)) {
@@ -227,14 +236,14 @@ final class SnapshotStore {
     }
 
     /** Returns why a learner has not taken a checkpoint; empty if it has. */
-    private static String storeAt(LearnerCalls learner, String checkpoint, long instance, byte[] bytes)
+    private static String storeAt(LearnerCalls learner, String checkpoint, LogId log, long instance, byte[] bytes)
             throws InterruptedException {
         String refusal = "";
         // A copy may be ahead of a learner for a moment, and a learner stores one checkpoint at a time.
         for (long pauseMillis : new long[] {0, 20, 100, 400}) {
             TimeUnit.MILLISECONDS.sleep(pauseMillis);
             try {
-                learner.storeSnapshot(checkpoint, instance, bytes);
+                learner.storeSnapshot(checkpoint, log, instance, bytes);
                 return "";
             } catch (IOException e) {
                 refusal = learner + ": " + Objects.requireNonNullElse(e.getMessage(), "it cannot be reached");

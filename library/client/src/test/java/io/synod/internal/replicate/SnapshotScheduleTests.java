@@ -37,6 +37,7 @@ class SnapshotScheduleTests {
     private final AtomicLong nanos = new AtomicLong(5);
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private volatile Duration age = Duration.ZERO;
+    private volatile String namedLog = "";
     private volatile int storing = CREATED;
     private final CopyStatus status = new CopyStatus("counter");
     private HttpServer learner;
@@ -64,6 +65,9 @@ class SnapshotScheduleTests {
     private void answer(HttpExchange exchange) throws IOException {
         exchange.getRequestBody().readAllBytes();
         boolean stores = exchange.getRequestMethod().equals("PUT");
+        if (stores) {
+            namedLog = String.valueOf(exchange.getRequestHeaders().getFirst("Synod-Log"));
+        }
         exchange.getResponseHeaders().add("Synod-Instance", "10");
         exchange.getResponseHeaders().add("Last-Modified", DateTimeFormatter.RFC_1123_DATE_TIME
                 .format(ZonedDateTime.now(ZoneOffset.UTC).minus(age)));
@@ -98,6 +102,7 @@ class SnapshotScheduleTests {
         int before = asked.size();
         completeUntil(before + 2);
         assertThat(asked).last().asString().startsWith("PUT ");
+        assertThat(namedLog).isEqualTo(LOG.toString());
     }
 
     /** Otherwise one whose processes end soon would never have another. */

@@ -9,6 +9,7 @@ import io.synod.node.learner.LearnerPart;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.BinaryPages;
 import io.synod.node.reading.StreamChecks;
+import io.synod.protocol.LogId;
 import io.synod.submission.StreamCalls;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -115,9 +116,10 @@ final class InProcessLearner implements LearnerCalls {
     }
 
     @Override
-    public void storeSnapshot(String object, long instance, byte[] state) throws IOException {
+    public void storeSnapshot(String object, LogId log, long instance, byte[] state) throws IOException {
         try {
-            learner().checkpointCalls().put(object, instance, replaced -> new ByteArrayInputStream(state));
+            learner().checkpointCalls().put(object, instance, log.toString(),
+                    replaced -> new ByteArrayInputStream(state));
         } catch (ProblemException e) {
             throw new IOException(e.getMessage(), e);
         }

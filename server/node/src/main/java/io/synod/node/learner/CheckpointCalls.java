@@ -12,6 +12,7 @@ import io.synod.learner.storage.LearnerStore;
 import io.synod.logging.Logger;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
+import io.synod.protocol.LogId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * empty. A refused call throws {@link ProblemException}. Thread-safe.
  */
 public final class CheckpointCalls {
+
+    /** This header names the log of a checkpoint, in an upload and in the answer to a download. */
+    public static final String LOG_HEADER = "Synod-Log";
 
     private static final int INSUFFICIENT_STORAGE = 507;
     private static final long CLOSE_SECONDS_MAX = 5;
@@ -100,9 +104,16 @@ public final class CheckpointCalls {
         }
     }
 
-    /** Stores the whole of a checkpoint. */
-    public Stored put(String name, long instance, Source source) throws IOException {
+    /**
+     * Stores the whole of a checkpoint.
+     *
+     * @param named the id of the log that the checkpoint was made from; null if the caller names no log
+     */
+    public Stored put(String name, long instance, @Nullable String named, Source source) throws IOException {
         CheckpointStore target = store(name);
+        if (named != null) {
+            requireLog(named);
+        }
         if (closed.get()) {
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "this learner is stopping");
         }
@@ -122,6 +133,24 @@ public final class CheckpointCalls {
             };
         } finally {
             writing.release();
+        }
+    }
+
+    /** Refuses an upload for another log, in which the same instance may have had other values. */
+    private void requireLog(String named) {
+        LogId theirs;
+        try {
+            theirs = LogId.parse(named);
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badRequest(LOG_HEADER + " is '" + named + "'; must be the id of a log");
+        }
+        LogId own = log.logId();
+        if (!own.isKnown() || log.hasFormerName()) {
+            throw ProblemException.conflict(ProblemType.NOT_DELIVERED, "this learner does not know its log yet");
+        }
+        if (!theirs.equals(own)) {
+            throw ProblemException.conflict(ProblemType.OTHER_LOG,
+                    "the checkpoint was made from log " + theirs + ", and this learner has log " + own);
         }
     }
 

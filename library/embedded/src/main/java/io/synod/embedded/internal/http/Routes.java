@@ -170,8 +170,8 @@ final class Routes {
             if (exchange.head().headers().keySet().stream().anyMatch(header -> header.startsWith("if-"))) {
                 throw ProblemException.badRequest("an embedded member takes no conditions such as If-Match");
             }
-            CheckpointCalls.Stored stored =
-                    calls.put(name, CheckpointCalls.instance(which), replaced -> exchange.requestBody());
+            CheckpointCalls.Stored stored = calls.put(name, CheckpointCalls.instance(which),
+                    exchange.requestHeader(CheckpointCalls.LOG_HEADER), replaced -> exchange.requestBody());
             exchange.json(stored.isNew() ? HttpURLConnection.HTTP_CREATED : HttpURLConnection.HTTP_OK,
                     JsonMapper.shared().writeValueAsBytes(CheckpointCalls.Described.of(stored.checkpoint())));
             return;
@@ -180,7 +180,7 @@ final class Routes {
                 which.equals("latest") ? calls.latest(name) : calls.at(name, CheckpointCalls.instance(which));
         exchange.setHeader("Last-Modified", Exchange.date(found.timeMillis()));
         exchange.setHeader("Synod-Instance", Long.toString(found.instance()));
-        exchange.setHeader("Synod-Log", found.logId().toString());
+        exchange.setHeader(CheckpointCalls.LOG_HEADER, found.logId().toString());
         OutputStream body = exchange.body(HttpURLConnection.HTTP_OK, BYTES, found.bytes());
         if (exchange.head().method().equals("GET")) {
             calls.writeTo(found, body);
