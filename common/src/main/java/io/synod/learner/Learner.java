@@ -82,6 +82,9 @@ public final class Learner implements Role {
     /** The message that explains why the learner is not a member; null while the learner is a member. */
     private @Nullable String noMember;
 
+    /** The number of the newest membership whose learners have no checkpoint that this learner lacks. */
+    private int settledIn = Integer.MAX_VALUE;
+
     private long droppedVotes;
 
     /**
@@ -183,6 +186,14 @@ public final class Learner implements Role {
 
     private long tellable(long position) {
         return delivery.state().changes().tellable(position);
+    }
+
+    /** Returns the instance up to which this learner reports that it holds the log (rules S9, M22). */
+    private long held() {
+        long durable = tellable(delivery.durable().through());
+        Memberships known = memberships;
+        return known != null && known.number() > Math.max(1, settledIn)
+                ? rules.heldWithoutCheckpoints(durable, known.start()) : durable;
     }
 
     /** Adopts the memberships that the delivered log contains (rule M1). */
@@ -320,6 +331,15 @@ public final class Learner implements Role {
     /** Records that the service has made the delivered log durable up to an instance. */
     public void stored(long through) {
         delivery.durable().stored(through);
+    }
+
+    /**
+     * Records that the service has the checkpoints of the other learners of a membership ({@link CheckpointExchange}).
+     * A service that keeps checkpoints calls this with 0 before the learner starts. Without any call, the learner never
+     * waits for checkpoints.
+     */
+    public void checkpointsSettled(int membership) {
+        settledIn = membership;
     }
 
     /** Records whether the store's disk is nearly full. Nothing is delivered until there is room again. */
@@ -485,7 +505,7 @@ public final class Learner implements Role {
             case Report report -> onReport(from, report);
             case Challenge unused -> {
                 if (!settings.ownSessions() && !isStopped()) {
-                    reports.answerProbe(from.node(), logId(), tellable(delivery.durable().through()), effects);
+                    reports.answerProbe(from.node(), logId(), held(), effects);
                 }
             }
             case ReadAnswer answer -> {
@@ -571,7 +591,7 @@ public final class Learner implements Role {
             readQuestions.onRound(logId(), delivered(), nowNanos, effects);
         }
         if (!settings.ownSessions()) {
-            reports.onRound(logId(), tellable(delivery.durable().through()), delivery.state(), nowNanos, effects);
+            reports.onRound(logId(), held(), delivery.state(), nowNanos, effects);
             trim.onRound(logId(), delivered(), nowNanos, effects);
         }
     }

@@ -93,6 +93,17 @@ class LearnerRules {
         return stored;
     }
 
+    /**
+     * Returns the instance up to which a learner reports that it holds the log, while it may still lack snapshots of
+     * objects that other learners have. The report stays below the last instance of the former members. So the change
+     * does not complete, and no later change removes a learner, on the word of this learner (rule M22).
+     *
+     * @param start the first instance of the newest membership
+     */
+    long heldWithoutCheckpoints(long durable, long start) {
+        return Math.min(durable, start - 2);
+    }
+
     /** Returns the instance up to which the log is still durable after part of it was found damaged (rule S9). */
     long durableBefore(StoreDamage damage, long durable) {
         return Math.min(durable, damage.first() - 1);

@@ -92,6 +92,7 @@ final class MemberChecks {
             return new RefusedException(needed + " learners must stay (paxos.quorum.trim-min): add another first");
         }
         long trimmed = known.trimmed();
+        // A learner that may lack snapshots of objects reports less than the last change has trimmed.
         int holding = 0;
         for (NodeId learner : next.layout().learnerNodes()) {
             Report report = probes.reportOf(learner, next.addressOf(learner), nowNanos);
@@ -103,7 +104,8 @@ final class MemberChecks {
                 : new RefusedException("only learners have the log up to instance " + trimmed + ", and " + holding
                         + " of the learners that stay report that they hold it, but " + needed
                         + " must hold it: start those learners, upgrade any of an earlier version, or add another"
-                        + " learner and let it catch up first", true);
+                        + " learner and let it catch up first. A learner also does not count while it lacks snapshots"
+                        + " of objects, which its log output names", true);
     }
 
     private boolean isOfLog(Report report) {

@@ -45,6 +45,12 @@ public final class ObjectLayout {
      */
     private static final int QUIET = 0x80;
 
+    /**
+     * The bytes that follow the sender in the notice that deletes an object: the call number -1, the reserved name of a
+     * command, and the kind of the notice.
+     */
+    private static final Bytes DELETION = Bytes.wrap(new byte[] {-1, -1, -1, -1, -1, -1, -1, -1, 2, '#', 12});
+
     private static final byte FORMAT = 3;
     private static final int VALUE_HEADER_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
     private static final int SHORTENED_CHARS = 20;
@@ -97,6 +103,23 @@ public final class ObjectLayout {
         }
         int length = value.at(MARK.length()) & QUIET - 1;
         return value.length() > MARK.length() + length ? value.slice(MARK.length() + 1, length).utf8() : null;
+    }
+
+    /** Returns the name of the snapshots of the object that a value belongs to; null if it belongs to no object. */
+    public static @Nullable String snapshotsOf(Bytes value) {
+        String object = objectOf(value);
+        return object == null ? null : checkpointName(SNAPSHOTS, object);
+    }
+
+    /** Returns whether a value that belongs to an object deletes that object. */
+    public static boolean isDeletion(Bytes value) {
+        int start = MARK.length() + 1 + (value.at(MARK.length()) & QUIET - 1) + Long.BYTES;
+        return value.length() == start + DELETION.length() && value.slice(start, DELETION.length()).equals(DELETION);
+    }
+
+    /** Returns whether the checkpoints of a name hold the snapshots or the skipped commands of an object. */
+    public static boolean isCheckpointOfObject(String name) {
+        return name.startsWith(SNAPSHOTS) || name.startsWith(SKIPS);
     }
 
     /**

@@ -124,7 +124,6 @@ class EmbeddedMembersTests {
                                 > first + 40;
             });
 
-            assertThat(members.call(2, "/api/checkpoints?name=synod-object/counter", null).body()).isEqualTo("[]");
             assertThat(Counter.at(members.synod(2)).read().sum()).isEqualTo(7);
         }
     }

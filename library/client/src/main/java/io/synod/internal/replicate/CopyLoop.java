@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
 
+    private static final System.Logger logger = System.getLogger(CopyLoop.class.getName());
+
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETRY_MILLIS = 200;
 
@@ -95,10 +97,7 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
                 try (LogFeed open = begin()) {
                     feed = open;
                     entries.endLoading();
-                    while (!status.isClosed() && halted == null && entries.wrongAt() == 0
-                            && !(open.isLacking() && hasNewerSnapshot())) {
-                        open.read(WAIT_NANOS, this);
-                    }
+                    follow(open);
                     Failure why = halted;
                     if (why != null) {
                         throw why;
@@ -118,6 +117,24 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
         } catch (Error e) {
             stop(new Failure(e.toString(), e));
             throw e;
+        }
+    }
+
+    /** Applies the log until the copy ends, or must load another state. */
+    private void follow(LogFeed open) throws InterruptedException {
+        try {
+            while (!parts.status().isClosed() && halted == null && entries.wrongAt() == 0
+                    && !(open.isLacking() && hasNewerSnapshot())) {
+                open.read(WAIT_NANOS, this);
+            }
+        } catch (Failure e) {
+            // The learner with the newest snapshot may have been down when the copy began. That snapshot may spare the
+            // copy an entry that it cannot replay, such as an activation whose migration was removed.
+            if (!entries.isReplay() || !hasNewerSnapshot()) {
+                throw e;
+            }
+            logger.log(System.Logger.Level.INFO,
+                    () -> "This copy of '" + parts.name() + "' goes on from a newer snapshot: " + e.getMessage());
         }
     }
 

@@ -6,9 +6,6 @@ import io.synod.learner.Learner;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.LogState;
 import io.synod.learner.peer.SnapshotOffers.Offer;
-import io.synod.learner.storage.Checkpoint;
-import io.synod.learner.storage.CheckpointStore;
-import io.synod.learner.storage.Checkpoints;
 import io.synod.logging.Logger;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
@@ -17,12 +14,9 @@ import io.synod.runtime.Threads;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -51,7 +45,7 @@ public final class CatchUpClient {
     private final Map<URI, PeerSource> sources = new HashMap<>();
     /** The peers that are being asked. Only this client's thread uses the list. */
     private List<PeerSource> peers = List.of();
-    private final Checkpoints checkpoints;
+    private final boolean isDurable;
     private volatile @Nullable Thread thread;
     private volatile boolean needed;
     private volatile boolean running;
@@ -63,14 +57,14 @@ public final class CatchUpClient {
     /**
      * @param addresses supplies the HTTP addresses of other learners; it is asked repeatedly, since members change
      * @param calls how the peers are called
-     * @param checkpoints receives copies of the peers' checkpoints
+     * @param isDurable whether the learner keeps its log on disk
      * @param seals opens the peers' answers
      * @param membership decides whether a peer's log may be taken
      */
     public CatchUpClient(Learner learner, EventLoop loop, Supplier<List<URI>> addresses, ServiceCalls calls,
-            Checkpoints checkpoints, PeerSeals seals, PeerMembership membership) {
+            boolean isDurable, PeerSeals seals, PeerMembership membership) {
         this.learner = learner;
-        this.checkpoints = checkpoints;
+        this.isDurable = isDurable;
         this.loop = loop;
         this.addresses = addresses;
         this.sourceAt = peer -> new PeerSource(peer, calls, seals, membership);
@@ -82,7 +76,7 @@ public final class CatchUpClient {
         LockSupport.unpark(thread);
     }
 
-    /** Returns whether the learner takes the log or checkpoints from a peer, or is about to. */
+    /** Returns whether the learner takes the log from a peer, or is about to. */
     public boolean isBusy() {
         return needed || busy;
     }
@@ -95,7 +89,7 @@ public final class CatchUpClient {
         started.start();
     }
 
-    /** Ends the thread and waits up to a second for it, so that it writes no checkpoint after the node is closed. */
+    /** Ends the thread and waits up to a second for it. */
     public void stop() {
         running = false;
         Thread ending = thread;
@@ -224,7 +218,7 @@ public final class CatchUpClient {
         List<Offer> offers = now.needsPeer() ? SnapshotOffers.of(lacking, now.next()) : List.of();
         while (!offers.isEmpty()) {
             // A learner in memory keeps only the newest part of the log, so it takes the newest snapshot.
-            Offer chosen = checkpoints.store() == null ? offers.getLast() : SnapshotOffers.choose(offers, restored);
+            Offer chosen = isDurable ? SnapshotOffers.choose(offers, restored) : offers.getLast();
             if (restore(chosen)) {
                 return true;
             }
@@ -238,98 +232,11 @@ public final class CatchUpClient {
         try {
             LearnerSnapshot snapshot = peer.snapshot(offer.instance());
             LogState state = learner.read(snapshot);
-            boolean taken =
-                    loop.call((now, effects) -> learner.restore(snapshot, state, effects), LOOP_NANOS_MAX).accepted();
-            if (taken) {
-                copyCheckpoints(snapshot);
-            }
-            return taken;
+            return loop.call((now, effects) -> learner.restore(snapshot, state, effects), LOOP_NANOS_MAX).accepted();
         } catch (IOException | IllegalArgumentException e) {
             log.debug("{} gives no snapshot: {}", peer.peer(), e.toString());
             return false;
         }
-    }
-
-    /** A checkpoint that a peer has. */
-    private record Held(PeerSource peer, PeerSource.Beginning beginning) {}
-
-    /** Copies each application's newest checkpoint from any peer that has it, if the log here continues from it. */
-    private void copyCheckpoints(LearnerSnapshot taken) throws InterruptedException {
-        CheckpointStore target = checkpoints.store();
-        if (target == null) {
-            return;
-        }
-        List<Held> all = new ArrayList<>();
-        for (PeerSource peer : peers) {
-            try {
-                peer.beginnings(taken.logId()).forEach(beginning -> all.add(new Held(peer, beginning)));
-            } catch (IOException e) {
-                log.warn("The checkpoints of {} could not be copied: {}", peer.peer(), e.toString());
-            }
-        }
-        all.sort(Comparator.comparingLong((Held held) -> held.beginning().instance()).reversed());
-        Set<String> copied = new HashSet<>();
-        for (Held held : all) {
-            String name = held.beginning().name();
-            if (held.beginning().instance() >= taken.instance() && !copied.contains(name)
-                    && copyCheckpoint(held.peer(), held.beginning(), taken, target)) {
-                copied.add(name);
-            }
-        }
-    }
-
-    /**
-     * Copies the newest checkpoint of a name that any peer has. Any thread may call.
-     *
-     * @param after only a checkpoint after this instance is copied
-     * @throws IOException if no checkpoint was copied, and a peer that may have one does not give it
-     */
-    public void fetchCheckpoint(String name, LogId logId, long after) throws IOException, InterruptedException {
-        CheckpointStore target = checkpoints.store();
-        List<Held> all = new ArrayList<>();
-        IOException silent = null;
-        for (URI address : addresses.get()) {
-            PeerSource peer = sourceAt.apply(address);
-            try {
-                peer.beginnings(logId).stream().filter(one -> one.name().equals(name) && one.instance() > after)
-                        .forEach(beginning -> all.add(new Held(peer, beginning)));
-            } catch (IOException e) {
-                silent = new IOException(address + " may have the checkpoint, and does not say: " + e.getMessage(), e);
-            }
-        }
-        all.sort(Comparator.comparingLong((Held held) -> held.beginning().instance()).reversed());
-        for (Held held : all) {
-            if (target == null || copyCheckpoint(held.peer(), held.beginning(), null, target)) {
-                return;
-            }
-            silent = new IOException(held.peer().peer() + " has the checkpoint, and does not give it");
-        }
-        if (silent != null) {
-            throw silent;
-        }
-    }
-
-    /** @param taken a snapshot that is at hand, and may be the one at the checkpoint's instance */
-    private static boolean copyCheckpoint(PeerSource peer, PeerSource.Beginning beginning,
-            @Nullable LearnerSnapshot taken,
-            CheckpointStore target) throws InterruptedException {
-        try {
-            LearnerSnapshot state =
-                    taken != null && beginning.instance() == taken.instance() ? taken
-                            : peer.snapshot(beginning.instance());
-            peer.checkpoint(beginning, bytes -> {
-                Checkpoint copied = target.put(beginning.name(), state, bytes);
-                log.info("Copied the checkpoint at instance {} ({} bytes) from {}", copied.instance(), copied.bytes(),
-                        peer.peer());
-            });
-            return true;
-        } catch (PeerSource.GoneException e) {
-            log.debug("A checkpoint is not copied: {}", e.getMessage());
-        } catch (IOException e) {
-            log.warn("The checkpoint at instance {} could not be copied from {}: {}", beginning.instance(), peer.peer(),
-                    e.getMessage());
-        }
-        return false;
     }
 
     private void learn(LogId logId, long first, List<Bytes> batches) throws IOException, InterruptedException {

@@ -29,6 +29,11 @@ public final class PeerMembership {
         this.levels = levels;
     }
 
+    /** Returns the number of the newest membership that this learner knows. */
+    int number() {
+        return memberships.get().number();
+    }
+
     void say(PeerExchange exchange) {
         Memberships known = memberships.get();
         exchange.setHeader(NUMBER, Integer.toString(known.number()));
@@ -39,7 +44,7 @@ public final class PeerMembership {
      * Checks that the log of the answering peer may be taken.
      *
      * @throws PeerSource.RefusedException if this build does not speak the peer's level
-     * @throws IOException if the peer knows a newer membership, which this learner is about to hear of
+     * @throws PeerSource.AheadException if the peer knows a newer membership, which this learner is about to hear of
      */
     void require(HttpURLConnection response) throws IOException {
         int level = response.getHeaderFieldInt(LEVEL, 0);
@@ -49,9 +54,9 @@ public final class PeerMembership {
                     : "it speaks protocol level " + level) + ", and this build speaks " + levels.inWords());
         }
         int number = response.getHeaderFieldInt(NUMBER, 0);
-        if (number > memberships.get().number()) {
-            throw new IOException("it knows membership " + number + ", and this learner knows no membership after "
-                    + memberships.get().number() + " so far");
+        if (number > number()) {
+            throw new PeerSource.AheadException("it knows membership " + number
+                    + ", and this learner knows no membership after " + number() + " so far");
         }
     }
 }

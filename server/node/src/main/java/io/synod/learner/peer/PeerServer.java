@@ -13,6 +13,7 @@ import io.synod.learner.storage.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.entry.ObjectLayout;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves other learners that catch up. {@code GET /peer/log?from=} gives the decided log from an instance on, a part at
+ * Serves the other learners. {@code GET /peer/log?from=} gives the decided log from an instance on, a part at
  * a time. {@code GET /peer/snapshot} gives the log's state at one of the instances that {@code GET /peer/snapshots}
  * lists. Both transfers can resume where they broke off. {@code GET /peer/checkpoints} lists the checkpoints from which
  * applications restart, one line of instance and URL-encoded name each. {@code GET /peer/checkpoint?instance=&name=}
@@ -153,10 +154,14 @@ public final class PeerServer {
         list(Stream.concat(kept, beginning.stream()).map(String::valueOf), exchange);
     }
 
-    /** Lists the newest checkpoint of each name, if this learner has the log after that checkpoint. */
+    /**
+     * Lists the newest checkpoint of each name, if this learner has the log after that checkpoint. A list of skipped
+     * commands needs no log, and is always listed.
+     */
     public void checkpoints(PeerExchange exchange) throws IOException {
-        list(beginnings().map(checkpoint -> checkpoint.instance() + " "
-                + URLEncoder.encode(checkpoint.name(), StandardCharsets.UTF_8)), exchange);
+        list(checkpoints.newestOfEach().stream()
+                .filter(one -> isFollowed(one.instance()) || one.name().startsWith(ObjectLayout.SKIPS))
+                .map(one -> one.instance() + " " + URLEncoder.encode(one.name(), StandardCharsets.UTF_8)), exchange);
     }
 
     private void list(Stream<String> listed, PeerExchange exchange)

@@ -1,6 +1,7 @@
 package io.synod.learner.peer;
 
 import io.synod.cluster.ServiceCalls;
+import io.synod.learner.CheckpointExchange.Offer;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.storage.Checkpoint;
 import io.synod.protocol.Bytes;
@@ -46,6 +47,15 @@ final class PeerSource {
         private static final long serialVersionUID = 1L;
 
         GoneException(String message) {
+            super(message);
+        }
+    }
+
+    /** The peer knows a membership that this learner is about to hear of. */
+    static final class AheadException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        AheadException(String message) {
             super(message);
         }
     }
@@ -204,8 +214,8 @@ final class PeerSource {
      * if the peer's version is too old to list snapshots.
      */
     List<Long> snapshots() throws IOException {
-        try {
-            return lines("/peer/snapshots", null).stream().map(Long::valueOf).toList();
+        try (Answer answer = get("/peer/snapshots")) {
+            return lines(answer).stream().map(Long::valueOf).toList();
         } catch (GoneException e) {
             return List.of(0L);
         } catch (NumberFormatException e) {
@@ -213,39 +223,39 @@ final class PeerSource {
         }
     }
 
-    private List<String> lines(String path, @Nullable LogId log) throws IOException {
-        try (Answer answer = get(path); InputStream body = answer.body()) {
+    private static List<String> lines(Answer answer) throws IOException {
+        try (InputStream body = answer.body()) {
             byte[] lines = body.readAllBytes();
             if (lines.length != number(answer.response, PeerServer.LENGTH, DECIMAL)) {
-                throw new EOFException("the answer to " + path + " was cut off");
-            }
-            if (log != null && !log.equals(logId(answer.response))) {
-                throw new IOException("it has another log, " + logId(answer.response));
+                throw new EOFException("the answer to " + answer.path + " was cut off");
             }
             return new String(lines, StandardCharsets.US_ASCII).lines().toList();
         }
     }
 
-    /** A checkpoint from which an application begins again. */
-    record Beginning(long instance, String name) {}
+    /** Throws unless a peer's answer is of this learner's log. */
+    static void requireLog(LogId own, LogId theirs) throws IOException {
+        if (!own.equals(theirs)) {
+            throw new IOException("it has another log, " + theirs);
+        }
+    }
 
-    /**
-     * Lists the newest checkpoint of each name, if the peer has the log after that checkpoint.
-     *
-     * @throws IOException also if the peer has another log
-     */
-    List<Beginning> beginnings(LogId log) throws IOException {
-        try {
-            List<Beginning> beginnings = new ArrayList<>();
-            for (String line : lines("/peer/checkpoints", log)) {
+    /** The checkpoints that a peer offers, and the peer's log. */
+    record Listed(LogId log, List<Offer> offers) {}
+
+    /** Lists the newest checkpoint of each name, if the peer has as much of the log as that checkpoint needs. */
+    Listed checkpoints() throws IOException {
+        try (Answer answer = get("/peer/checkpoints")) {
+            List<Offer> offers = new ArrayList<>();
+            for (String line : lines(answer)) {
                 int blank = line.indexOf(' ');
                 String name = URLDecoder.decode(line.substring(blank + 1), StandardCharsets.UTF_8);
                 if (!Checkpoint.isName(name)) {
                     throw new IOException("a list of checkpoints has the name '" + name + "'");
                 }
-                beginnings.add(new Beginning(Long.parseLong(line.substring(0, Math.max(0, blank))), name));
+                offers.add(new Offer(Long.parseLong(line.substring(0, Math.max(0, blank))), name));
             }
-            return beginnings;
+            return new Listed(logId(answer.response), offers);
         } catch (IllegalArgumentException e) {
             throw new IOException("a list of checkpoints has a line that describes no checkpoint: " + e.getMessage(),
                     e);
@@ -262,11 +272,13 @@ final class PeerSource {
      * Takes a checkpoint.
      *
      * @throws GoneException if the peer no longer has the checkpoint
+     * @throws IOException also if the peer has another log
      */
-    void checkpoint(Beginning wanted, BytesConsumer consumer) throws IOException {
+    void checkpoint(LogId log, Offer wanted, BytesConsumer consumer) throws IOException {
         String path = "/peer/checkpoint?instance=" + wanted.instance() + "&name="
                 + URLEncoder.encode(wanted.name(), StandardCharsets.UTF_8);
         try (Answer answer = get(path); InputStream body = answer.body()) {
+            requireLog(log, logId(answer.response));
             long length = number(answer.response, PeerServer.LENGTH, DECIMAL);
             consumer.accept(new FilterInputStream(body) {
                 private long left = length;

@@ -9,7 +9,7 @@ public final class CheckpointRefusedException extends IOException {
 
     /** The reason for a refusal. */
     public enum Reason {
-        /** The store already has as many newer checkpoints as it keeps, so it would delete this one first. */
+        /** The store has as many newer checkpoints as it keeps, or a later deletion of the same object. */
         OUTDATED,
         /** The checkpoint would leave too little room on the disk. */
         NO_ROOM

@@ -23,9 +23,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -221,9 +223,14 @@ public final class CheckpointStore {
     /**
      * Checks that a new checkpoint would be kept.
      *
-     * @throws CheckpointRefusedException if there are already as many newer checkpoints of the name as are kept
+     * @throws CheckpointRefusedException if there are already as many newer checkpoints of the name as are kept, or if
+     *     the name's object was deleted later
      */
     public void requireKept(String name, long instance) throws CheckpointRefusedException {
+        if (of(name).anyMatch(other -> other.instance() > instance && isDeletion(other))) {
+            throw new CheckpointRefusedException(Reason.OUTDATED,
+                    "a checkpoint at instance " + instance + " holds an object that was deleted since");
+        }
         if (of(name).filter(other -> other.instance() > instance).count() >= kept) {
             throw new CheckpointRefusedException(Reason.OUTDATED, "a checkpoint at instance " + instance
                     + " would be deleted at once: only the newest " + kept
@@ -287,23 +294,24 @@ public final class CheckpointStore {
         List<Checkpoint> ofName = checkpoints.values().stream().filter(other -> other.name().equals(stored.name()))
                 .sorted(Comparator.comparing(other -> other.logId().equals(stored.logId()))).toList();
         // The earlier states of an object that was deleted go at once.
-        boolean isDeletion =
-                stored.name().startsWith(ObjectLayout.SNAPSHOTS) && stored.bytes() == ObjectLayout.HEADER_BYTES;
-        int gones = Math.max(ofName.size() - kept, isDeletion ? ofName.indexOf(stored) : 0);
+        int gones = Math.max(ofName.size() - kept, isDeletion(stored) ? ofName.indexOf(stored) : 0);
         for (Checkpoint gone : ofName.subList(0, gones)) {
             checkpoints.remove(Key.of(gone));
             Files.deleteIfExists(file(gone.name(), gone.instance()));
         }
     }
 
-    private Stream<Checkpoint> ofLog() {
-        LogId own = logId.get();
-        return checkpoints.values().stream()
-                .filter(checkpoint -> checkpoint.logId().equals(own) || isTakenOver(checkpoint));
+    private static boolean isDeletion(Checkpoint checkpoint) {
+        return checkpoint.name().startsWith(ObjectLayout.SNAPSHOTS) && checkpoint.bytes() == ObjectLayout.HEADER_BYTES;
     }
 
-    private boolean isTakenOver(Checkpoint checkpoint) {
-        return continuation != null && checkpoint.instance() <= continuation.lastOf(checkpoint.logId());
+    private Stream<Checkpoint> ofLog() {
+        LogId own = logId.get();
+        // A learner has the former log's id until acceptors name the new log, so that id alone proves nothing.
+        return checkpoints.values().stream()
+                .filter(checkpoint -> continuation != null && continuation.ends(checkpoint.logId())
+                        ? checkpoint.instance() <= continuation.lastOf(checkpoint.logId())
+                        : checkpoint.logId().equals(own));
     }
 
     private Stream<Checkpoint> of(String name) {
@@ -332,9 +340,18 @@ public final class CheckpointStore {
         return newest.values().stream().sorted(Comparator.comparing(Key::of)).toList();
     }
 
-    /** Creates a hard link in a directory to the newest checkpoint of each name. */
-    public void linkNewest(Path target) throws IOException {
-        for (Checkpoint checkpoint : newestOfEach()) {
+    /**
+     * Creates hard links in a directory to the checkpoints that belong in a backup. These are the newest checkpoint of
+     * each name, and the earlier checkpoints from which objects begin if the backup is restored only in part.
+     *
+     * @param first the first instance of the log in the backup
+     */
+    public synchronized void linkForBackup(Path target, long first) throws IOException {
+        Set<Checkpoint> linked = new HashSet<>(newestOfEach());
+        ofLog().filter(checkpoint -> checkpoint.name().startsWith(ObjectLayout.SKIPS)
+                || checkpoint.name().startsWith(ObjectLayout.SNAPSHOTS) && checkpoint.instance() + 1 >= first)
+                .forEach(linked::add);
+        for (Checkpoint checkpoint : linked) {
             Path file = file(checkpoint.name(), checkpoint.instance());
             Files.createLink(target.resolve(file.getFileName()), file);
         }

@@ -20,10 +20,10 @@ public record Checkpoints(@Nullable CheckpointStore store) {
         return store == null ? null : store.newest("");
     }
 
-    /** Creates a hard link in a directory to the newest checkpoint of each name. */
-    public void linkNewest(Path directory) throws IOException {
+    /** Links the checkpoints for a backup whose log begins at an instance into a directory. */
+    public void linkForBackup(Path directory, long first) throws IOException {
         if (store != null) {
-            store.linkNewest(directory);
+            store.linkForBackup(directory, first);
         }
     }
 

@@ -160,7 +160,7 @@ public final class Backups {
     private synchronized Taken link(String name, DurableLearnerStore durable) throws IOException {
         Path directory = copies.begin(name);
         // The checkpoints come first, since one that is stored after the log was copied may lie beyond its end.
-        checkpoints.linkNewest(Files.createDirectory(directory.resolve(CheckpointStore.DIRECTORY)));
+        checkpoints.linkForBackup(Files.createDirectory(directory.resolve(CheckpointStore.DIRECTORY)), log.first());
         long stored = durable.stored();
         durable.copyTo(directory.resolve("store"));
         return new Taken(directory, stored);

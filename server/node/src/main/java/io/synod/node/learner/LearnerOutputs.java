@@ -18,6 +18,7 @@ import io.synod.learner.TrimOutcome;
 import io.synod.learner.ValuesBuffered;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.peer.CatchUpClient;
+import io.synod.learner.peer.CheckpointFetcher;
 import io.synod.learner.storage.LearnerStore;
 import io.synod.logging.Logger;
 import io.synod.role.Output;
@@ -41,12 +42,13 @@ final class LearnerOutputs implements OutputSink {
     private final TrimRequests trims;
     private final ReadPoints reads;
     private final CatchUpClient catchUp;
+    private final @Nullable CheckpointFetcher fetcher;
 
     private long repairs;
     private long repairLineNanos = System.nanoTime() - REPAIR_LINE_NANOS;
 
     LearnerOutputs(Learner learner, DeliveredLog delivered, LearnerStore store, TrimRequests trims,
-            ReadPoints reads, CatchUpClient catchUp, Logger log) {
+            ReadPoints reads, CatchUpClient catchUp, @Nullable CheckpointFetcher fetcher, Logger log) {
         this.log = log;
         this.learner = learner;
         this.delivered = delivered;
@@ -54,6 +56,7 @@ final class LearnerOutputs implements OutputSink {
         this.trims = trims;
         this.reads = reads;
         this.catchUp = catchUp;
+        this.fetcher = fetcher;
     }
 
     @Override
@@ -72,6 +75,9 @@ final class LearnerOutputs implements OutputSink {
             case LearnerSnapshot snapshot -> store.snapshot(snapshot);
             case LearnerRestored restored -> {
                 delivered.restore(restored.snapshot());
+                if (fetcher != null) {
+                    fetcher.skipped();
+                }
                 log.info(
                         "Continues after instance {} from the snapshot of a peer; "
                                 + "this learner does not have the values before that",

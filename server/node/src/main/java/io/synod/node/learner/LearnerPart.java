@@ -27,6 +27,7 @@ import io.synod.learner.SuspectLog;
 import io.synod.learner.index.StreamIndex;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.peer.CatchUpClient;
+import io.synod.learner.peer.CheckpointFetcher;
 import io.synod.learner.peer.PeerMembership;
 import io.synod.learner.peer.PeerSeals;
 import io.synod.learner.peer.PeerServer;
@@ -44,7 +45,6 @@ import io.synod.node.part.RolePart;
 import io.synod.node.status.RoleProbe;
 import io.synod.node.status.StoreProbe;
 import io.synod.protocol.RoleType;
-import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.EventLoop;
 import io.synod.runtime.OutputSink;
@@ -54,6 +54,7 @@ import io.synod.storage.DiskWatch;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,7 @@ public final class LearnerPart implements RolePart {
     private final Recovered learner;
     private final Checkpoints checkpoints;
     private final DeliveredLog log;
+    private final @Nullable CheckpointFetcher fetcher;
     private final ObjectKeeper objects;
     private final ReadPoints readPoints;
     private final StreamIndex index;
@@ -99,7 +101,17 @@ public final class LearnerPart implements RolePart {
         this.learner = learner;
         this.checkpoints = openCheckpoints(description);
         this.log = openLog(description, loop);
-        this.objects = new ObjectKeeper(log, store, checkpoints);
+        PeerSeals seals = new PeerSeals(core.keys()::ring, description.clusterId(), core.identity().secureRandom());
+        PeerMembership membership = new PeerMembership(core.node()::memberships, SpokenLevels.ofThisProcess());
+        LearnerPeers peers = new LearnerPeers(description, core.node(), calls.scheme());
+        // A quiet node has no port, and neither have the other nodes of its cluster.
+        this.fetcher = checkpoints.store() == null || core.isQuiet() ? null
+                : new CheckpointFetcher(log, checkpoints.store(), peers, calls, seals, membership,
+                        number -> loop.execute((now, effects) -> role.checkpointsSettled(number)));
+        if (fetcher != null) {
+            role.checkpointsSettled(0);
+        }
+        this.objects = new ObjectKeeper(log, store, checkpoints, fetcher);
         store.attach(new LearnerStoreReports(role, loop, checkpoints, objects, core.identity().secureRandom()));
         this.readPoints = new ReadPoints(role, loop, log);
         this.index = new StreamIndex(log,
@@ -120,19 +132,16 @@ public final class LearnerPart implements RolePart {
                 store, checkpoints);
         this.checkpointCalls = new CheckpointCalls(log, store, checkpoints);
         this.states = new LogStates(log, store, checkpoints);
-        PeerSeals seals = new PeerSeals(core.keys()::ring, description.clusterId(), core.identity().secureRandom());
-        PeerMembership membership = new PeerMembership(core.node()::memberships, SpokenLevels.ofThisProcess());
         this.peerServer = new PeerServer(log, store, checkpoints, seals, membership);
-        this.catchUp = new CatchUpClient(role, loop, new LearnerPeers(description, core.node(), calls.scheme()), calls,
-                checkpoints,
-                seals, membership);
+        this.catchUp = new CatchUpClient(role, loop, () -> peers.get().all(), calls, checkpoints.store() != null, seals,
+                membership);
         this.diskWatch = new DiskWatch(LEARNER_FREE_BYTES_MIN.name(), "the learner delivers nothing more",
                 store::freeBytes, description.properties().get(LEARNER_FREE_BYTES_MIN),
                 nearlyFull -> loop.execute((now, effects) -> {
                     role.diskNearlyFull(nearlyFull);
                     log.pause(nearlyFull ? Learner.DISK_NEARLY_FULL : null);
                 }));
-        this.outputs = new LearnerOutputs(role, log, store, trimRequests, readPoints, catchUp,
+        this.outputs = new LearnerOutputs(role, log, store, trimRequests, readPoints, catchUp, fetcher,
                 core.statusLog(LearnerOutputs.class));
         this.probe = new LearnerProbe(role, description.quorums());
     }
@@ -281,26 +290,25 @@ public final class LearnerPart implements RolePart {
         return backups;
     }
 
-    /** Returns whether this learner takes the log or checkpoints from another one now. */
+    /** Returns whether this learner takes the log from another one now. */
     public boolean isCatchingUp() {
         return catchUp.isBusy();
     }
 
     /**
-     * Returns the newest checkpoint of a name; null if there is none. Where the log here does not reach back to that checkpoint, or
-     * without one to its beginning, a newer checkpoint is first copied from another learner.
+     * Returns the newest checkpoint of a name; null if there is none. If another learner has a newer checkpoint of an
+     * object, that checkpoint is copied first (rule O2).
      *
-     * @throws IOException if that is needed, and a learner that may have the checkpoint does not give it
+     * @throws IOException if this learner has not joined the others yet, or if it lacks both a checkpoint and the
+     *     beginning of the log, and a learner that may have the checkpoint does not give it
      */
     public @Nullable Checkpoint checkpointToBeginAt(String name) throws IOException, InterruptedException {
-        CheckpointStore kept = checkpoints.store();
-        Checkpoint own = kept == null ? null : kept.newest(name);
-        long reached = own == null ? 0 : own.instance();
-        if (kept == null || reached + 1 >= log.first() || name.startsWith(ObjectLayout.SKIPS)) {
-            return own;
+        String doubt = fetcher == null ? null : fetcher.refresh(List.of(name));
+        if (doubt != null) {
+            throw new IOException(doubt);
         }
-        catchUp.fetchCheckpoint(name, log.logId(), reached);
-        return kept.newest(name);
+        CheckpointStore kept = checkpoints.store();
+        return kept == null ? null : kept.newest(name);
     }
 
     /** Serves the learners that catch up from this one. */
@@ -323,12 +331,18 @@ public final class LearnerPart implements RolePart {
         diskWatch.start();
         index.resume();
         catchUp.start();
+        if (fetcher != null) {
+            fetcher.start();
+        }
     }
 
     @Override
     public void stop() {
         readPoints.end("the node is about to end");
         catchUp.stop();
+        if (fetcher != null) {
+            fetcher.stop();
+        }
         checkpointCalls.close();
         objects.close();
         index.close();

@@ -3,9 +3,11 @@ package io.synod.node.learner;
 import static io.synod.cluster.PaxosProperties.LEARNER_PEERS;
 
 import io.synod.cluster.ConfigurationException;
+import io.synod.learner.peer.PeerAddresses;
 import io.synod.node.part.NodeDescription;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.membership.Member;
+import io.synod.protocol.membership.Memberships;
 import io.synod.runtime.Node;
 import io.synod.udp.PeerAddress;
 import java.net.URI;
@@ -18,7 +20,7 @@ import java.util.function.Supplier;
  * Supplies the HTTP addresses of the other learners, from {@code paxos.learner.peers} or else from the present members'
  * addresses.
  */
-final class LearnerPeers implements Supplier<List<URI>> {
+final class LearnerPeers implements Supplier<PeerAddresses> {
 
     private final NodeDescription description;
     private final Node node;
@@ -36,21 +38,24 @@ final class LearnerPeers implements Supplier<List<URI>> {
     }
 
     @Override
-    public List<URI> get() {
+    public PeerAddresses get() {
         if (!configured.isEmpty()) {
-            return configured;
+            return new PeerAddresses(configured, List.of());
         }
-        List<URI> peers = new ArrayList<>();
-        for (Member other : node.memberships().learners()) {
+        Memberships known = node.memberships();
+        List<URI> members = new ArrayList<>();
+        List<URI> removed = new ArrayList<>();
+        for (Member other : known.learners()) {
             PeerAddress address = other.address().isEmpty()
                     ? description.cluster().addresses().get(description.layout().learner(other.id()))
                     : PeerAddress.parse(other.address());
             if (other.id() != description.id() && address != null) {
                 String host = address.host().contains(":") ? "[" + address.host() + "]" : address.host();
+                List<URI> peers = known.newest().learners().contains(other) ? members : removed;
                 peers.add(URI.create(scheme + "://" + host + ":" + (address.port() + NodeType.HTTP_ABOVE_UDP)));
             }
         }
-        return peers;
+        return new PeerAddresses(members, removed);
     }
 
     private static URI peer(String property, String text) {

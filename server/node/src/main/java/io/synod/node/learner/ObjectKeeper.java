@@ -3,16 +3,18 @@ package io.synod.node.learner;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.LogPosition;
+import io.synod.learner.peer.CheckpointFetcher;
 import io.synod.learner.storage.Checkpoint;
 import io.synod.learner.storage.CheckpointStore;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.LearnerStore;
+import io.synod.learner.storage.ObjectTail;
 import io.synod.logging.Logger;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.protocol.stream.LabeledValue;
 import io.synod.runtime.Threads;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -38,10 +40,13 @@ final class ObjectKeeper implements AutoCloseable {
     private final DeliveredLog log;
     private final LearnerStore store;
     private final @Nullable CheckpointStore checkpoints;
+    private final @Nullable CheckpointFetcher fetcher;
     private @Nullable Thread thread;
     private volatile boolean closed;
 
-    ObjectKeeper(DeliveredLog log, LearnerStore store, Checkpoints checkpoints) {
+    /** @param fetcher takes checkpoints from the other learners; null if this learner calls none */
+    ObjectKeeper(DeliveredLog log, LearnerStore store, Checkpoints checkpoints, @Nullable CheckpointFetcher fetcher) {
+        this.fetcher = fetcher;
         this.log = log;
         this.store = store;
         this.checkpoints = checkpoints.store();
@@ -67,12 +72,19 @@ final class ObjectKeeper implements AutoCloseable {
 
     private void move(long soon) {
         try {
+            if (fetcher != null) {
+                // An old snapshot with appended values would pass for newer than a snapshot that another learner has.
+                // If that learner does not answer, the old snapshot still keeps the object whole.
+                var unused = fetcher.refresh(before(soon).stream().map(Checkpoint::name).toList());
+            }
             for (List<Checkpoint> behind = before(soon); !behind.isEmpty() && !closed; behind = before(soon)) {
                 // The log's state is at hand where the store has a snapshot.
                 List<Long> snapshots = store.snapshots();
                 long target = snapshots.isEmpty() || snapshots.getLast() < soon ? store.stored() : snapshots.getLast();
                 new Move(behind).to(target);
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {
             if (!closed) {
                 logger.warn(
@@ -87,15 +99,14 @@ final class ObjectKeeper implements AutoCloseable {
     private final class Move implements DeliveredLog.ValueConsumer {
 
         private final List<Checkpoint> behind;
-        private final Map<String, Checkpoint> byName = new HashMap<>();
-        private final Map<String, ByteArrayOutputStream> gathered = new HashMap<>();
+        private final Map<String, ObjectTail> tails = new HashMap<>();
         private long target;
         private long millis;
         private long bytes;
 
         Move(List<Checkpoint> behind) {
             this.behind = behind;
-            behind.forEach(checkpoint -> byName.put(checkpoint.name(), checkpoint));
+            behind.forEach(checkpoint -> tails.put(checkpoint.name(), new ObjectTail(checkpoint)));
         }
 
         void to(long last) throws IOException {
@@ -106,10 +117,10 @@ final class ObjectKeeper implements AutoCloseable {
             }
             CheckpointStore kept = Objects.requireNonNull(checkpoints);
             LearnerSnapshot state = new PositionStates(log, store, kept).at(target);
-            for (Checkpoint checkpoint : behind) {
-                if (!closed && checkpoint.instance() < target && checkpoint.equals(kept.newest(checkpoint.name()))) {
-                    kept.extend(checkpoint, state,
-                            gathered.getOrDefault(checkpoint.name(), new ByteArrayOutputStream()).toByteArray());
+            for (ObjectTail tail : tails.values()) {
+                Checkpoint base = tail.base();
+                if (!closed && base.instance() < target && base.equals(kept.newest(base.name()))) {
+                    tail.store(kept, state);
                 }
             }
         }
@@ -119,14 +130,15 @@ final class ObjectKeeper implements AutoCloseable {
             millis = ofValues;
         }
 
+        /** Copies pass over a value with labels, whatever its bytes look like. */
+        @Override
+        public void acceptLabeled(long instance, int index, SessionId session, long number, LabeledValue value) {}
+
         @Override
         public void accept(long instance, int index, SessionId session, long number, Bytes value) {
-            String object = ObjectLayout.objectOf(value);
-            Checkpoint checkpoint =
-                    object == null ? null : byName.get(ObjectLayout.checkpointName(ObjectLayout.SNAPSHOTS, object));
-            if (checkpoint != null && instance > checkpoint.instance() && instance <= target) {
-                gathered.computeIfAbsent(checkpoint.name(), name -> new ByteArrayOutputStream())
-                        .writeBytes(new ObjectLayout.Value(instance, index, millis, value).toRecord());
+            ObjectTail tail = tails.get(ObjectLayout.snapshotsOf(value));
+            if (tail != null && instance > tail.base().instance() && instance <= target) {
+                tail.add(new ObjectLayout.Value(instance, index, millis, value));
                 bytes += value.length();
                 target = bytes < GATHERED_BYTES_MAX ? target : instance;
             }

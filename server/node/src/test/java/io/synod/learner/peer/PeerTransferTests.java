@@ -7,6 +7,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.synod.cluster.ServiceCalls;
+import io.synod.learner.CheckpointExchange.Offer;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerRecovery;
 import io.synod.learner.LearnerSnapshot;
@@ -327,24 +328,24 @@ class PeerTransferTests {
         CheckpointStore target =
                 new CheckpointStore(directory, 3, () -> LogId.UNKNOWN, () -> Long.MAX_VALUE, () -> 1, null);
         peerServer = peerServer(new Checkpoints(target));
-        assertThat(source.beginnings(LogId.UNKNOWN)).isEmpty();
+        assertThat(source.checkpoints().offers()).isEmpty();
         assertThat(source.snapshot(0)).isEqualTo(store.snapshot);
         LearnerSnapshot gone = store(target, "no log after it", FIRST - 2);
         store(target, "", FIRST);
         store(target, "", 500);
         LearnerSnapshot oldest = store(target, "Orders & \u00E9\n2", 300);
-        PeerSource.Beginning orders = new PeerSource.Beginning(300, "Orders & \u00E9\n2");
-        assertThat(source.beginnings(LogId.UNKNOWN)).containsExactly(orders, new PeerSource.Beginning(500, ""));
+        Offer orders = new Offer(300, "Orders & \u00E9\n2");
+        assertThat(source.checkpoints().offers()).containsExactly(orders, new Offer(500, ""));
         assertThat(source.snapshot(0)).isEqualTo(oldest);
         assertThat(source.snapshots()).containsExactly(store.snapshot.instance(), 300L);
         assertThat(source.snapshot(gone.instance())).isEqualTo(gone);
         List<String> taken = new ArrayList<>();
-        for (PeerSource.Beginning beginning : source.beginnings(LogId.UNKNOWN)) {
-            source.checkpoint(beginning,
+        for (Offer beginning : source.checkpoints().offers()) {
+            source.checkpoint(LogId.UNKNOWN, beginning,
                     bytes -> taken.add(new String(bytes.readAllBytes(), StandardCharsets.UTF_8)));
         }
         assertThat(taken).containsExactly(orders.name(), "");
-        assertThatThrownBy(() -> source.checkpoint(new PeerSource.Beginning(300, ""), InputStream::close))
+        assertThatThrownBy(() -> source.checkpoint(LogId.UNKNOWN, new Offer(300, ""), InputStream::close))
                 .isInstanceOf(PeerSource.GoneException.class);
     }
 

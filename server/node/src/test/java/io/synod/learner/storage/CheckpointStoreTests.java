@@ -7,6 +7,8 @@ import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.storage.CheckpointRefusedException.Reason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
+import io.synod.protocol.entry.ObjectLayout;
+import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.StoreUnusableException;
 import io.synod.storage.StoreFiles;
 import java.io.ByteArrayInputStream;
@@ -59,6 +61,42 @@ class CheckpointStoreTests {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         store.writeTo(checkpoint, out);
         return out.toByteArray();
+    }
+
+    @Test
+    void aStateFromBeforeADeletionIsRefused() throws IOException {
+        CheckpointStore store = open();
+        String seats = ObjectLayout.SNAPSHOTS + "seats";
+        Checkpoint deletion = put(store, seats, 20, ObjectLayout.HEADER_BYTES);
+
+        assertThatThrownBy(() -> put(store, seats, 10, 100)).hasMessageContaining("deleted since");
+        assertThat(store.all()).containsExactly(deletion);
+    }
+
+    @Test
+    void whatARestoreLeavesOutIsHiddenAlsoWhileTheLearnerHasTheFormerLogsId() throws IOException {
+        Checkpoint takenOver = put(open(), 10, 1);
+        put(open(), 20, 1);
+
+        assertThat(new CheckpointStore(directory, 2, () -> LOG, () -> 0, () -> 1, new Continuation(LOG, 19)).all())
+                .containsExactly(takenOver);
+    }
+
+    @Test
+    void aBackupGetsEachSnapshotOfAnObjectThatItsLogFollows(@TempDir Path backup) throws IOException {
+        CheckpointStore store = open();
+        put(store, ObjectLayout.SNAPSHOTS + "early", 9, 100);
+        put(store, ObjectLayout.SNAPSHOTS + "seats", 10, 100);
+        put(store, ObjectLayout.SKIPS + "seats", 5, 100);
+        put(store, "books", 15, 100);
+        for (Checkpoint earlier : store.all()) {
+            put(store, earlier.name(), 20, 100);
+        }
+
+        store.linkForBackup(backup, 11);
+
+        assertThat(new CheckpointStore(backup, 2, () -> LOG, () -> 0, () -> 1, null).all())
+                .extracting(Checkpoint::instance).containsExactly(5L, 10L, 20L, 20L, 20L, 20L);
     }
 
     @Test

@@ -1,0 +1,208 @@
+package io.synod.learner.peer;
+
+import io.synod.cluster.ServiceCalls;
+import io.synod.learner.CheckpointExchange;
+import io.synod.learner.CheckpointHoldings;
+import io.synod.learner.ExchangeEffect;
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.storage.CheckpointStore;
+import io.synod.logging.Logger;
+import io.synod.protocol.LogId;
+import io.synod.runtime.Threads;
+import java.io.IOException;
+import java.net.URI;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a learner's {@link CheckpointExchange} on a thread of its own. Each call to a peer has a virtual thread, so that
+ * a peer that hangs delays no other peer. Thread-safe.
+ */
+public final class CheckpointFetcher {
+
+    private static final Logger logger = Logger.of(CheckpointFetcher.class);
+    private static final long STEP_MILLIS = 250;
+    private static final String STOPPED = "this learner is stopping";
+
+    private final CheckpointExchange exchange = new CheckpointExchange();
+    private final DeliveredLog log;
+    private final CheckpointStore store;
+    private final CheckpointTransfers transfers;
+    private final Supplier<PeerAddresses> addresses;
+    private final Function<String, PeerSource> sourceAt;
+    private final PeerMembership membership;
+    private final IntPredicate settled;
+
+    /** What has happened. The queue is bounded by the callers that wait, and by two calls for each peer. */
+    private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
+    /** The callers that wait, each for its doubt. */
+    private final Map<Long, CompletableFuture<Optional<String>>> waiting = new ConcurrentHashMap<>();
+    private final AtomicLong demands = new AtomicLong();
+    private final Set<Thread> calling = ConcurrentHashMap.newKeySet();
+    private final Thread thread = Thread.ofPlatform().name("paxos-checkpoints").daemon().unstarted(this::run);
+    private volatile boolean isStopped;
+    /** The membership for which the learner is settled, until the learner has been told. */
+    private @Nullable Integer untold;
+
+    /**
+     * @param addresses supplies the HTTP addresses of the other learners
+     * @param settled tells the learner the membership for which it has the checkpoints of its peers, and returns
+     *     false if the learner cannot be told now
+     */
+    public CheckpointFetcher(DeliveredLog log, CheckpointStore store, Supplier<PeerAddresses> addresses,
+            ServiceCalls calls, PeerSeals seals, PeerMembership membership, IntPredicate settled) {
+        this.log = log;
+        this.store = store;
+        this.transfers = new CheckpointTransfers(store);
+        this.addresses = addresses;
+        this.sourceAt = peer -> new PeerSource(URI.create(peer), calls, seals, membership);
+        this.membership = membership;
+        this.settled = settled;
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    /** Says that the learner has skipped part of the log. It does not wait. */
+    public void skipped() {
+        events.add(exchange::unsettle);
+    }
+
+    /**
+     * Waits until this learner has the newest checkpoints of some names that any learner that answers has.
+     *
+     * @return why a copy must not begin with what this learner has now; null if it may
+     */
+    public @Nullable String refresh(Collection<String> names) throws InterruptedException {
+        long id = demands.incrementAndGet();
+        CompletableFuture<Optional<String>> doubt = new CompletableFuture<>();
+        waiting.put(id, doubt);
+        try {
+            if (isStopped) {
+                return STOPPED;
+            }
+            events.add(() -> exchange.demand(id, names));
+            return doubt.get().orElse(null);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("no demand ends with an exception", e);
+        } finally {
+            waiting.remove(id);
+        }
+    }
+
+    private void run() {
+        try {
+            while (!isStopped) {
+                step();
+                for (Runnable event = events.poll(STEP_MILLIS, TimeUnit.MILLISECONDS); event != null; event =
+                        events.poll()) {
+                    event.run();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException e) {
+            logger.error("This learner takes no more checkpoints from other learners until it is restarted", e);
+        } finally {
+            isStopped = true;
+            waiting.values().forEach(doubt -> doubt.complete(Optional.of(STOPPED)));
+        }
+    }
+
+    private void step() {
+        // The membership is read first, so that the peers are those of this membership or a later one.
+        int number = membership.number();
+        Map<String, Long> newest = new HashMap<>();
+        store.newestOfEach().forEach(checkpoint -> newest.put(checkpoint.name(), checkpoint.instance()));
+        LogId own = log.hasFormerName() ? LogId.UNKNOWN : log.logId();
+        PeerAddresses peers = addresses.get();
+        for (ExchangeEffect effect : exchange.step(new CheckpointHoldings(own, number, log.first(), newest),
+                texts(peers.members()), texts(peers.removed()), System.nanoTime())) {
+            switch (effect) {
+                case ExchangeEffect.Ask(String peer) -> call(() -> ask(peer));
+                case ExchangeEffect.Fetch fetch -> call(() -> fetch(fetch, own));
+                case ExchangeEffect.Settled(int settledIn) -> untold = settledIn;
+                case ExchangeEffect.Answer answer -> answer(answer);
+                case ExchangeEffect.Warn(String text) -> logger.warn("{}", text);
+            }
+        }
+        if (untold != null && settled.test(untold)) {
+            untold = null;
+        }
+    }
+
+    private static List<String> texts(List<URI> peers) {
+        return peers.stream().map(URI::toString).toList();
+    }
+
+    private void answer(ExchangeEffect.Answer answer) {
+        CompletableFuture<Optional<String>> doubt = waiting.get(answer.demand());
+        if (doubt != null) {
+            doubt.complete(Optional.ofNullable(answer.doubt()));
+        }
+    }
+
+    /** Makes a call on a thread of its own. The call returns the event that reports its outcome. */
+    private void call(Supplier<Runnable> call) {
+        Thread caller = Thread.ofVirtual().name("paxos-checkpoints-call").unstarted(() -> {
+            events.add(call.get());
+            calling.remove(Thread.currentThread());
+        });
+        calling.add(caller);
+        caller.start();
+    }
+
+    private Runnable ask(String peer) {
+        try {
+            PeerSource.Listed listed = sourceAt.apply(peer).checkpoints();
+            return () -> exchange.onList(peer, listed.log(), listed.offers());
+        } catch (IOException | RuntimeException e) {
+            return () -> exchange.onNoList(peer, why(e), e instanceof PeerSource.AheadException);
+        }
+    }
+
+    private Runnable fetch(ExchangeEffect.Fetch fetch, LogId own) {
+        PeerSource peer = sourceAt.apply(fetch.peer());
+        try {
+            if (fetch.extendsOwn()) {
+                transfers.extend(peer, own, fetch.offer().name());
+            } else {
+                transfers.copy(peer, own, fetch.offer());
+            }
+            logger.debug("Has done {}", fetch);
+            return () -> exchange.onFetched(fetch, null, System.nanoTime());
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            return () -> exchange.onFetched(fetch, why(e), System.nanoTime());
+        }
+    }
+
+    private static String why(Exception failure) {
+        return Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    }
+
+    /** Ends all threads and waits for them, so that no checkpoint is written after the node is closed. */
+    public void stop() {
+        isStopped = true;
+        thread.interrupt();
+        Threads.awaitEnd(thread);
+        calling.forEach(Thread::interrupt);
+        calling.forEach(Threads::awaitEnd);
+    }
+}

@@ -1,0 +1,26 @@
+package io.synod.learner;
+
+import io.synod.simulation.Roles;
+import java.util.random.RandomGenerator;
+
+/** Learners that are broken on purpose in how they treat the checkpoints of their peers. */
+public final class CheckpointMutants {
+
+    private CheckpointMutants() {}
+
+    /** It vouches for a change of members although it may lack snapshots of objects. */
+    public static Roles holdsWithoutCheckpoints() {
+        LearnerRules rules = new LearnerRules() {
+            @Override
+            long heldWithoutCheckpoints(long durable, long start) {
+                return durable;
+            }
+        };
+        return new Roles() {
+            @Override
+            public Learner learner(LearnerSettings settings, LearnerRecovery recovered, RandomGenerator random) {
+                return new Learner(settings, recovered, random, rules);
+            }
+        };
+    }
+}
