@@ -90,6 +90,11 @@ public record Backup(Path path, BackupNote note) {
         return present().stream().filter(file -> !belongs(file)).toList();
     }
 
+    /** Returns the files that are there and belong to the backup. */
+    List<String> ownFiles() throws IOException {
+        return present().stream().filter(this::belongs).toList();
+    }
+
     private boolean belongs(String file) {
         return hasChecksums() ? note.files().containsKey(file)
                 : FOLDERS.stream().anyMatch(folder -> file.startsWith(folder + "/"));

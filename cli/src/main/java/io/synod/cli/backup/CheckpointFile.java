@@ -1,6 +1,8 @@
 package io.synod.cli.backup;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,9 +25,15 @@ record CheckpointFile(String path, String instance, String name) {
                 .map(CheckpointFile::path).toList();
     }
 
-    private static List<CheckpointFile> among(Collection<String> paths) {
+    /** Returns the checkpoints among some paths. */
+    static List<CheckpointFile> among(Collection<String> paths) {
         return paths.stream().map(PATH::matcher).filter(Matcher::matches)
                 .map(path -> new CheckpointFile(path.group(), path.group(1), path.group(2))).toList();
+    }
+
+    /** Returns the checkpoint's name, which the path spells in hexadecimal digits. */
+    String decodedName() {
+        return new String(HexFormat.of().parseHex(name), StandardCharsets.UTF_8);
     }
 
     private boolean isSupersededBy(CheckpointFile other) {

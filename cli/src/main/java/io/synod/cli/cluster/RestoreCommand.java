@@ -3,6 +3,7 @@ package io.synod.cli.cluster;
 import io.synod.cli.backup.Backup;
 import io.synod.cli.backup.BackupDirectory;
 import io.synod.cli.backup.BackupNote;
+import io.synod.cli.backup.RestoredObjects;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.CommandLock;
 import io.synod.cli.shared.Disk;
@@ -107,6 +108,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 Continuation continuation = continuation(note);
                 plan = plan(note).continuing(note.cluster(), continuation,
                         BackupCheck.levelAfter(source.path(), continuation.instance(), called));
+                RestoredObjects.warnings(source, note.first(), continuation).forEach(progress::line);
             }
             restoration.place(plan);
             StartUp.prepare(target, plan, progress, START_SECONDS_MAX).startAll();
@@ -121,6 +123,7 @@ public final class RestoreCommand implements Callable<Integer> {
             Backup source = directory.read();
             BackupNote note = BackupCheck.requireWhole(source, "the backup in " + backup);
             Continuation continuation = continuation(note);
+            RestoredObjects.warnings(source, note.first(), continuation).forEach(progress::line);
             Roster roster = elsewhere.roster();
             requireRestorable(roster, note);
             Roster now = new DistantNewLog(roster, roster.members(), continuation, elsewhere.calls(), progress)
