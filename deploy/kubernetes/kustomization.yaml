@@ -14,10 +14,10 @@ resources:
 
 # Where your registry has the images that the Dockerfile makes.
 images:
-  - {name: synod-acceptor, newName: registry.example/synod-acceptor, newTag: 0.3.0}
-  - {name: synod-proposer, newName: registry.example/synod-proposer, newTag: 0.3.0}
-  - {name: synod-learner, newName: registry.example/synod-learner, newTag: 0.3.0}
-  - {name: synod-client, newName: registry.example/synod-client, newTag: 0.3.0}
+  - {name: synod-acceptor, newName: registry.example/synod-acceptor, newTag: 0.4.0}
+  - {name: synod-proposer, newName: registry.example/synod-proposer, newTag: 0.4.0}
+  - {name: synod-learner, newName: registry.example/synod-learner, newTag: 0.4.0}
+  - {name: synod-client, newName: registry.example/synod-client, newTag: 0.4.0}
 
 # Who belongs to the cluster. Everybody must be told the same: a change here is a change of the pods' template, too,
 # since the name of a generated map carries a hash of what is in it.
