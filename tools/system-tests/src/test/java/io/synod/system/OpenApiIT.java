@@ -183,8 +183,10 @@ class OpenApiIT {
 
     private void checkpoints() {
         call(404, "GET /api/checkpoints/latest", "");
-        call(201, "PUT /api/checkpoints/{instance=2}?name=orders", "state");
-        call(200, "PUT /api/checkpoints/{instance=2}?name=orders", "state");
+        String store = "PUT /api/checkpoints/{instance=2}?name=orders";
+        String log = call(201, store, "state").path("logId").asString();
+        call(200, store, "state", "Synod-Log", log);
+        call(409, store, "state", "Synod-Log", "0000000000000abc");
         assertThat(call(200, "GET /api/checkpoints?name=orders", "")).hasSize(1);
         assertThat(call(200, "GET /api/checkpoints?all=true", "")).hasSize(1);
         for (String fetch : List.of("GET /api/checkpoints/latest?name=orders",
