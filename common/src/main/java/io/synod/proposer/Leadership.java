@@ -324,12 +324,17 @@ final class Leadership {
                 batchDueNanos = proposedNanos + queue.intervalNanos();
                 return;
             }
-            SubmitQueue.Batch batch =
-                    queue.take(batchBytesMax, level >= Levels.LINKS ? clock.millis(nowNanos) : LogEntry.Timestamp.NONE);
+            SubmitQueue.Batch batch = queue.take(batchBytesMax, stamp(nowNanos));
             valuesProposed += batch.values();
             propose(phaseOne, batch.bytes(), nowNanos, out);
         }
         fill(phaseOne, fillThrough, nowNanos, out);
+    }
+
+    /** Returns the stamp of the next batch. Copies of version 0.3.0 would misread the mark of an unknown time. */
+    private long stamp(long nowNanos) {
+        long millis = level >= Levels.LINKS ? clock.millis(nowNanos) : LogEntry.Timestamp.NONE;
+        return millis == LogEntry.Timestamp.NONE && level >= Levels.BOUND ? LogEntry.Timestamp.UNKNOWN : millis;
     }
 
     private void fill(PhaseOne phaseOne, long through, long nowNanos, Effects out) {

@@ -236,7 +236,7 @@ final class SubmitQueue {
      * {@code bytesWanted} bytes, but at least one value. Room is always left for the timestamp. Without a timestamp,
      * the values would get the stale time of an earlier instance.
      *
-     * @param millis the log's time, or {@link LogEntry.Timestamp#NONE}
+     * @param millis the log's time, {@link LogEntry.Timestamp#UNKNOWN} or {@link LogEntry.Timestamp#NONE}
      */
     Batch take(int bytesWanted, long millis) {
         boolean isStamped = millis != LogEntry.Timestamp.NONE;

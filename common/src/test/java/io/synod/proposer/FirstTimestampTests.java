@@ -22,9 +22,13 @@ class FirstTimestampTests {
 
     /** Returns a leader with a submitted value. It has heard two of three clocks, and one of the two is wrong. */
     private static ProposerRig leaderInDoubt(ProposerRules rules) {
+        return leaderInDoubt(rules, Levels.LINKS);
+    }
+
+    private static ProposerRig leaderInDoubt(ProposerRules rules, int level) {
         ProposerSettings settings = ProposerRig.three();
         ProposerRig rig = new ProposerRig(settings, new Proposer(settings, 99, ProposerRig.random(1), rules));
-        Membership members = Membership.configured(Levels.LINKS, settings.layout(), settings.quorums(), 1);
+        Membership members = Membership.configured(level, settings.layout(), settings.quorums(), 1);
         rig.proposer.onMemberships(Memberships.configured(ProposerRig.LOG, members), rig.now, new Effects());
         rig.lead();
         read(rig, 0, YEAR);
@@ -54,7 +58,8 @@ class FirstTimestampTests {
     }
 
     private static List<Long> timestamps(ProposerRig rig) {
-        return rig.accepts(1).stream().map(accept -> LogEntry.Timestamp.of(accept.value())).distinct().toList();
+        return rig.accepts(1).stream().map(accept -> LogEntry.Timestamp.stampOf(accept.value())).distinct()
+                .toList();
     }
 
     @Test
@@ -77,6 +82,16 @@ class FirstTimestampTests {
         pass(rig, 1);
 
         assertThat(timestamps(rig)).containsExactly(LogEntry.Timestamp.NONE);
+    }
+
+    @Test
+    void atLevelFourSuchValuesAreMarkedAndStillHaveNoTime() {
+        ProposerRig rig = leaderInDoubt(new ProposerRules(), Levels.BOUND);
+
+        pass(rig, 19);
+
+        assertThat(timestamps(rig)).containsExactly(LogEntry.Timestamp.UNKNOWN);
+        assertThat(LogEntry.Timestamp.of(rig.accepts(1).getFirst().value())).isEqualTo(LogEntry.Timestamp.NONE);
     }
 
     @Test

@@ -38,16 +38,17 @@ public final class CommandContext {
      * Returns the log's time for the current command, in whole milliseconds. The log's time comes from the acceptors'
      * clocks, and is the same at every copy. In a query, this method returns the time of the object's last command or
      * timer. The time goes backwards only when a majority of the acceptors' clocks are set back by more than a minute.
-     * If the log has recorded times before but records none for this command, the time stands still at the last one,
-     * and the copy reports a warning.
+     * Below protocol level 4, if the log has recorded times before but records none for this command, the time stands
+     * still at the last one, and the copy reports a warning.
      *
-     * @throws IllegalStateException if the log has never recorded a time, for example at protocol level 2
+     * @throws IllegalStateException if the log has never recorded a time, for example at protocol level 2. From
+     *     level 4 on, also if the leader did not know the time when it proposed this command
      */
     public static Instant now() {
         return Instant.ofEpochMilli(scope().millis());
     }
 
-    /** Returns whether the log has recorded a time yet. Until it has, {@link #now} and {@link #setTimer} throw. */
+    /** Returns whether the current command has a time. If it has none, {@link #now} and {@link #setTimer} throw. */
     public static boolean hasTime() {
         return scope().hasTime();
     }

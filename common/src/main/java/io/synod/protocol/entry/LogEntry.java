@@ -106,18 +106,34 @@ public sealed interface LogEntry {
      * This entry is the last in its batch. A build that does not know this kind of entry stops reading at it, and would
      * miss any values that followed.
      *
-     * @param millis milliseconds since 1970
+     * @param millis milliseconds since 1970, or {@link #UNKNOWN}
      */
     record Timestamp(long millis) implements LogEntry {
 
         /** The time that is reported for a batch without a timestamp. */
         public static final long NONE = 0;
 
+        /**
+         * Marks a batch whose leader did not know the log's time, from {@code Levels.BOUND} on. Replicated objects run
+         * the commands of such a batch without a time. To all other readers, the batch has no timestamp.
+         */
+        public static final long UNKNOWN = -1;
+
         /** How many bytes the entry has. */
         public static final int BYTES = EntryLayout.HEADER_BYTES + Long.BYTES;
 
         /** Returns the time of a batch in milliseconds since 1970, or {@link #NONE}. */
         public static long of(Bytes batch) {
+            return millisOf(stampOf(batch));
+        }
+
+        /** Returns the time that a {@linkplain #stampOf stamp} gives, in milliseconds since 1970, or {@link #NONE}. */
+        public static long millisOf(long stamp) {
+            return stamp == UNKNOWN ? NONE : stamp;
+        }
+
+        /** Returns the stamp of a batch: its time in milliseconds since 1970, {@link #UNKNOWN} or {@link #NONE}. */
+        public static long stampOf(Bytes batch) {
             int last = batch.length() - BYTES;
             if (last < 0 || batch.at(last) != EntryLayout.KIND_TIMESTAMP || batch.intAt(last + 1) != Long.BYTES) {
                 return NONE;

@@ -55,7 +55,11 @@ public final class ObjectLayout {
     private static final int VALUE_HEADER_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
     private static final int SHORTENED_CHARS = 20;
 
-    /** One of an object's values, as a checkpoint stores it. */
+    /**
+     * One of an object's values, as a checkpoint stores it.
+     *
+     * @param millis the {@linkplain LogEntry.Timestamp#stampOf stamp} of the value's batch
+     */
     public record Value(long instance, int index, long millis, Bytes bytes) {
 
         /** Encodes the value in the format in which it is appended to a checkpoint. */

@@ -35,9 +35,9 @@ final class LocksInMemory implements LockTable {
     /** Supplies the log's time, and says whether a command is being replayed. Tests have their own implementation. */
     interface Clocks {
 
-        /** Returns the log's time in milliseconds since 1970; 0 if the log has no time. */
+        /** Returns the last time that the table has seen, in milliseconds since 1970; 0 if it has seen none. */
         default long logMillis() {
-            return CommandContext.hasTime() ? CommandContext.now().toEpochMilli() : 0;
+            return Objects.requireNonNull(CommandScope.current()).lastMillis();
         }
 
         /** Returns a time by which every command that may have had no timestamp had been decided. */

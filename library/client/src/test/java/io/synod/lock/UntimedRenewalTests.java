@@ -3,6 +3,7 @@ package io.synod.lock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.MachineRig;
+import io.synod.protocol.entry.LogEntry;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +48,16 @@ class UntimedRenewalTests {
         grant(UNTIMED);
 
         assertThat(silenceAt(UNTIMED, 0)).isEqualTo(0L);
+        assertThat(silenceAt(NOW, 0)).isEqualTo(0L);
+        assertThat(silenceAt(NOW + 31_000, 0)).isEqualTo(30_000L);
+    }
+
+    @Test
+    void aGrantThatIsMarkedAsHavingNoTimeCountsTheSame() {
+        tick(THEN);
+        grant(LogEntry.Timestamp.UNKNOWN);
+
+        assertThat(silenceAt(LogEntry.Timestamp.UNKNOWN, 0)).isEqualTo(0L);
         assertThat(silenceAt(NOW, 0)).isEqualTo(0L);
         assertThat(silenceAt(NOW + 31_000, 0)).isEqualTo(30_000L);
     }

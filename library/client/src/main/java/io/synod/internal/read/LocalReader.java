@@ -23,10 +23,10 @@ final class LocalReader implements SideTask {
     /**
      * The values that one instance delivers.
      *
-     * @param millis the log's time, or 0
+     * @param stamp the log's time, 0 for none, or {@code LogEntry.Timestamp.UNKNOWN}
      * @param bytes how much memory the part counts
      */
-    record Part(long instance, List<Run> runs, long millis, int bytes) {
+    record Part(long instance, List<Run> runs, long stamp, int bytes) {
 
         /** Returns whether the local log ends here. The reader continues at a learner then. */
         boolean isEnd() {

@@ -5,6 +5,7 @@ import io.synod.learner.Run;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Place;
 import java.io.IOException;
@@ -58,6 +59,11 @@ public final class LogFeed implements AutoCloseable {
 
         /** Gives the log's time of the next values, in milliseconds since 1970; 0 if they have none. */
         default void time(long millis) {}
+
+        /** Gives the {@linkplain LogEntry.Timestamp#stampOf stamp} of the next values, which only an object needs. */
+        default void stamp(long stamp) {
+            time(LogEntry.Timestamp.millisOf(stamp));
+        }
 
         /** Says that a learner gives nothing more, before the feed tries the next learner. What this method throws ends the read. */
         default void disconnected(Disconnection why) {}
@@ -248,7 +254,7 @@ public final class LogFeed implements AutoCloseable {
 
     private void give(LocalReader.Part part, Consumer consumer) {
         consumer.log(log);
-        consumer.time(part.millis());
+        consumer.stamp(part.stamp());
         int next = 0;
         for (Run run : part.runs()) {
             ByteBuffer values = ByteBuffer.wrap(run.body().toByteArray());
@@ -348,7 +354,7 @@ public final class LogFeed implements AutoCloseable {
             long sessionInstance = frame.getLong();
             int sessionOrdinal = frame.getInt();
             long number = frame.getLong();
-            long millis = kind == TIMED_VALUES ? frame.getLong() : 0;
+            long stamp = kind == TIMED_VALUES ? frame.getLong() : 0;
             int count = frame.getInt();
             // A mark of progress names only an instance. Values of that instance that were to be skipped stay skipped.
             index = count == 0 ? Math.max(runIndex, skippedOf(runInstance)) : runIndex;
@@ -357,7 +363,7 @@ public final class LogFeed implements AutoCloseable {
                 consumer.complete(instance);
             } else {
                 consumer.origin(new SessionId(sessionInstance, sessionOrdinal), number);
-                consumer.time(millis);
+                consumer.stamp(stamp);
             }
             isCurrent = count == 0;
             for (int i = 0; i < count; i++) {

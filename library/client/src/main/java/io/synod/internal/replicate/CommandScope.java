@@ -48,13 +48,13 @@ public final class CommandScope {
 
     /** Returns the object's time in milliseconds since 1970. */
     public long millis() {
-        long millis = machine.time().millis();
-        if (millis == 0) {
+        if (!hasTime()) {
             throw new IllegalStateException(
                     "the log has no time yet. It gets a time once the cluster is at "
                             + "protocol level 3 (synod upgrade), all servers run this version, and "
                             + "the clocks of a majority of the acceptors agree within a second");
         }
+        long millis = lastMillis();
         if (mayChange && machine.time().isOutdated()) {
             machine.observer().usedOutdatedTime(millis);
         }
@@ -66,8 +66,14 @@ public final class CommandScope {
         return machine.time().untimedUntilMillis();
     }
 
+    /** Returns the last time that the object has seen, which may be long ago; 0 if it has seen none. */
+    public long lastMillis() {
+        return machine.time().millis();
+    }
+
+    /** Returns whether {@link #millis} has an answer. A query gets the object's last time, whatever came after it. */
     public boolean hasTime() {
-        return machine.time().millis() != 0;
+        return lastMillis() != 0 && !(mayChange && machine.time().isUnknown());
     }
 
     /** Returns whether this copy runs entries that were in the log before it started. It differs between copies. */

@@ -3,6 +3,7 @@ package io.synod.internal.replicate;
 import io.synod.internal.Failure;
 import io.synod.internal.state.StateReader;
 import io.synod.protocol.LogId;
+import io.synod.protocol.entry.LogEntry;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -167,7 +168,7 @@ final class CopyEntries implements ObjectMachine.Observer {
 
     /** Returns whether the last instance that was read had a time. */
     boolean hasTime() {
-        return stamp != 0;
+        return LogEntry.Timestamp.millisOf(stamp) != LogEntry.Timestamp.NONE;
     }
 
     /** Returns whether an instance that was decided in a recent span has told the log's time. */
@@ -183,7 +184,7 @@ final class CopyEntries implements ObjectMachine.Observer {
     }
 
     /** Applies a value, unless it is not of this object. */
-    void apply(LogId of, long at, int atIndex, long millis, ByteBuffer value) {
+    void apply(LogId of, long at, int atIndex, long stamped, ByteBuffer value) {
         StateReader in = layout.read(value);
         if (in == null) {
             return;
@@ -191,12 +192,13 @@ final class CopyEntries implements ObjectMachine.Observer {
         logId = of;
         instance = at;
         index = atIndex;
+        long millis = LogEntry.Timestamp.millisOf(stamped);
         if (millis != 0 && (millis != stamp || !reading.isLive && !isReplay())) {
             reading = new Reading(millis, System.nanoTime(), !isReplay());
             machine.time().witness(millis);
             parts.status().clear(CopyStatus.Concern.TIME);
         }
-        stamp = millis;
+        stamp = stamped;
         try {
             long caller = in.readLong();
             long number = in.readLong();
@@ -340,6 +342,15 @@ final class CopyEntries implements ObjectMachine.Observer {
     }
 
     private void activate(Notice.Activation activation, boolean isOwn) {
+        if (activation.migrates() && stamp == LogEntry.Timestamp.UNKNOWN && machine.time().millis() != 0) {
+            // The trial of the migration had a time. Without one the migration might fail, and stop every copy.
+            if (isOwn) {
+                String why = "the log records no time now, and the migration may need one";
+                parts.status().warn(CopyStatus.Concern.ACTIVATION, "cannot activate its version: " + why);
+                rollout.refuse(new Failure.NotActive("the version is not activated: " + why), System.nanoTime());
+            }
+            return;
+        }
         if (activation.migrates()) {
             machine.requireMigration(activation.generation(), activation.schema());
         }
@@ -420,7 +431,7 @@ final class CopyEntries implements ObjectMachine.Observer {
     private void tellEvents() {
         for (int i = 0; i < events.size() && wrongAt == 0; i++) {
             parts.listeners().tell(
-                    new Listeners.Emitted(logId, instance, index, stamp == 0 ? 0 : machine.time().millis(),
+                    new Listeners.Emitted(logId, instance, index, hasTime() ? machine.time().millis() : 0,
                             events.get(i)),
                     parts.agreement().hold());
         }

@@ -47,7 +47,7 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
     private volatile @Nullable LogFeed feed;
     private volatile long restored;
     private volatile @Nullable Failure halted;
-    private long millis;
+    private long stamp;
 
     /**
      * Makes a loop that is not started.
@@ -267,8 +267,8 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
     }
 
     @Override
-    public void time(long ofValues) {
-        millis = ofValues;
+    public void stamp(long ofValues) {
+        stamp = ofValues;
     }
 
     @Override
@@ -277,7 +277,7 @@ final class CopyLoop implements LogFeed.Consumer, AutoCloseable {
             complete(instance);
         }
         schedule.read(value.remaining());
-        entries.apply(Objects.requireNonNull(feed).log(), instance, index, millis, value);
+        entries.apply(Objects.requireNonNull(feed).log(), instance, index, stamp, value);
     }
 
     @Override

@@ -163,7 +163,7 @@ public final class ObjectMachine<T> {
     /**
      * Runs the timers that are due, and then a command.
      *
-     * @param stamp the time of the command's instance, or 0
+     * @param stamp the time of the command's instance, 0 for none, or {@code LogEntry.Timestamp.UNKNOWN}
      * @param isAwaited whether anybody takes the result. Otherwise it is not copied, and must not be handed on
      * @throws IllegalStateException if this copy does not know the command, or cannot go on after it
      * @throws IllegalArgumentException if the command cannot be read
@@ -203,8 +203,7 @@ public final class ObjectMachine<T> {
             return;
         }
         time.advance(stamp);
-        for (Timers.Timer due = time.timers().takeDue(time.millis()); due != null; due =
-                time.timers().takeDue(time.millis())) {
+        for (Timers.Timer due = time.takeDue(); due != null; due = time.takeDue()) {
             var unused = run(copy.read(version(), new StateReader(due.command())), false, true);
         }
     }
@@ -212,9 +211,10 @@ public final class ObjectMachine<T> {
     /** Passes over an entry, and over the timers that are due at it. */
     void skip(long stamp) {
         time.advance(stamp);
-        while (time.timers().nextMillis() <= time.millis()) {
-            var unused = time.timers().takeDue(time.millis());
-        }
+        Timers.Timer due;
+        do {
+            due = time.takeDue();
+        } while (due != null);
     }
 
     private CallResult run(Invocation call, boolean isAwaited, boolean isOfTimer) {

@@ -2,6 +2,8 @@ package io.synod.internal.replicate;
 
 import io.synod.internal.state.StateReader;
 import io.synod.internal.state.StateWriter;
+import io.synod.protocol.entry.LogEntry;
+import org.jspecify.annotations.Nullable;
 
 /** The log's time as an object has it, with the object's timers. It moves with the object's own entries. Not thread-safe. */
 final class ObjectTime {
@@ -14,6 +16,9 @@ final class ObjectTime {
 
     /** This field is no part of the replicated state, because it depends on the snapshot from which a copy began. */
     private volatile long untimedUntilMillis;
+
+    /** This field is no part of the replicated state either, because each entry sets it anew. */
+    private boolean isUnknown;
 
     Timers timers() {
         return timers;
@@ -39,6 +44,16 @@ final class ObjectTime {
         return untimedUntilMillis == Long.MAX_VALUE;
     }
 
+    /** Returns whether the present entry is marked as having no time. Its command must not see {@link #millis}. */
+    boolean isUnknown() {
+        return isUnknown;
+    }
+
+    /** Removes and returns the first timer that is due. No timer is due at an entry whose time is unknown. */
+    Timers.@Nullable Timer takeDue() {
+        return isUnknown ? null : timers.takeDue(millis);
+    }
+
     /** Notes an entry's timestamp without moving the object's time. All earlier entries were decided by then. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // one thread at a time applies the log
     void witness(long stamp) {
@@ -48,10 +63,12 @@ final class ObjectTime {
     }
 
     /**
-     * Takes the time of the next entry's instance, which is 0 if that instance has none. The object's time then stands
-     * still, as it does at the copies of every released version.
+     * Takes the {@linkplain LogEntry.Timestamp#stampOf stamp} of the next entry's instance. If that instance has no
+     * time, the object's time stands still, as it does at the copies of every released version.
      */
-    void advance(long next) {
+    void advance(long stamp) {
+        isUnknown = stamp == LogEntry.Timestamp.UNKNOWN;
+        long next = LogEntry.Timestamp.millisOf(stamp);
         if (next == 0) {
             untimedUntilMillis = Long.MAX_VALUE;
         }

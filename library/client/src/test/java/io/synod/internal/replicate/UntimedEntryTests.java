@@ -6,6 +6,7 @@ import io.synod.Command;
 import io.synod.CommandContext;
 import io.synod.MachineRig;
 import io.synod.protocol.LogId;
+import io.synod.protocol.entry.LogEntry;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
@@ -80,8 +81,10 @@ class UntimedEntryTests {
 
         command(THEN, Bell::ring);
         command(UNTIMED, Bell::ring);
+        command(LogEntry.Timestamp.UNKNOWN, Bell::ring);
 
         assertThat(events.take().millis()).isEqualTo(THEN);
+        assertThat(events.take().millis()).isEqualTo(UNTIMED);
         assertThat(events.take().millis()).isEqualTo(UNTIMED);
     }
 
@@ -106,6 +109,19 @@ class UntimedEntryTests {
         assertThat(entries.estimateMillis(System.nanoTime() + Duration.ofMinutes(1).toNanos()))
                 .isGreaterThanOrEqualTo(entries.machine().time().timers().nextMillis());
         assertThat(entries.hasTime()).isFalse();
+    }
+
+    @Test
+    void anActivationWithAMigrationWaitsForATime() {
+        command(THEN, Bell::ring);
+        byte[] activation = layout.write(parts.caller(), new Notice.Activation(0, copy.schema(), true));
+
+        apply(LogEntry.Timestamp.UNKNOWN, activation);
+        assertThat(entries.machine().generation()).isZero();
+        assertThat(parts.status().warnings()).singleElement().asString().contains("records no time");
+
+        apply(THEN + 1, activation);
+        assertThat(entries.machine().generation()).isOne();
     }
 
     /** The report of a check follows each snapshot, so a lock's holder does not seem newer than that report. */

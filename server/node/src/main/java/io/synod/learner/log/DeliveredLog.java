@@ -36,8 +36,8 @@ public final class DeliveredLog {
         /** Takes one value. Values come in order, and each value shares its batch's array. */
         void accept(long instance, int index, SessionId session, long number, Bytes value);
 
-        /** Takes the time of the instance whose values follow, in milliseconds since 1970; 0 if the instance has no time. */
-        default void time(long millis) {}
+        /** Takes the {@linkplain LogEntry.Timestamp#stampOf stamp} of the instance whose values follow. */
+        default void time(long stamp) {}
 
         /** Takes a value that has streams or headers, or is part of an append. Who does not know those sees a plain value (rule T12). */
         default void acceptLabeled(long instance, int index, SessionId session, long number, LabeledValue value) {
@@ -355,7 +355,7 @@ public final class DeliveredLog {
                 instancesLeft > 0 && lookedAt < BYTES_A_READ ? following(instance, valuesLeft < valuesMax) : null) {
             instancesLeft--;
             lookedAt += delivered.batch().length();
-            consumer.time(LogEntry.Timestamp.of(delivered.batch()));
+            consumer.time(LogEntry.Timestamp.stampOf(delivered.batch()));
             boolean isInAppend = false;
             for (Run run : delivered.runs()) {
                 if (run.firstIndex() + run.count() <= skipped) {

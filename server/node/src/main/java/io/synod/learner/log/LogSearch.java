@@ -40,7 +40,7 @@ public final class LogSearch {
                 return LogPosition.atStartOf(log.first());
             }
             lookedAt += delivered.batch().length();
-            consumer.time(LogEntry.Timestamp.of(delivered.batch()));
+            consumer.time(LogEntry.Timestamp.stampOf(delivered.batch()));
             for (Found found : valuesOf(delivered, instance == before.instance() ? before.index() : Integer.MAX_VALUE)
                     .reversed()) {
                 LabeledValue labeled = found.labeled;

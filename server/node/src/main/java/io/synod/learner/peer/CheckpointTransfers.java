@@ -53,7 +53,7 @@ final class CheckpointTransfers {
 
     private static void apply(Bytes batch, LogState state, ObjectTail tail) {
         long instance = state.position() + 1;
-        long millis = LogEntry.Timestamp.of(batch);
+        long millis = LogEntry.Timestamp.stampOf(batch);
         for (Run run : state.apply(instance, batch.checksum(), batch)) {
             int index = run.firstIndex();
             for (Bytes value : run.values()) {

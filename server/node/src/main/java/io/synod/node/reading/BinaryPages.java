@@ -8,6 +8,7 @@ import io.synod.learner.storage.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Place;
 import java.nio.ByteBuffer;
@@ -63,8 +64,8 @@ public final class BinaryPages {
         final BinaryBatch batch = new BinaryBatch(true);
 
         @Override
-        public void time(long millis) {
-            batch.time(millis);
+        public void time(long stamp) {
+            batch.time(LogEntry.Timestamp.millisOf(stamp));
         }
 
         @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Labels;
 import java.nio.charset.CharacterCodingException;
@@ -54,7 +55,7 @@ public record DeliveredValue(long instance, int index, String session, long numb
 
         @Override
         public final void time(long ofInstance) {
-            millis = ofInstance;
+            millis = LogEntry.Timestamp.millisOf(ofInstance);
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.Deliveries;
 import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.LogWatch;
+import io.synod.protocol.entry.LogEntry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,14 @@ class ReadsByTimeTests {
 
     private static LogPosition subscribedAt(DeliveredLog log, long millis) {
         return Subscription.of(Map.of("from", time(millis)), log).start().position();
+    }
+
+    @Test
+    void aValueWhoseLeaderDidNotKnowTheTimeIsAValueWithoutATime() throws InterruptedException {
+        DeliveredLog log = logOf(10, LogEntry.Timestamp.UNKNOWN, 30);
+
+        assertThat(new ValuePages(log, new LogWatch(log)).page(Map.of("from", time(20)), ROOM).values())
+                .extracting(DeliveredValue::time).containsExactly(null, time(30)[0]);
     }
 
     /** Instance i has the time 10 i or no time, in every combination. */
