@@ -3,8 +3,9 @@ package io.synod.submission;
 import io.synod.client.RefusalReason;
 import io.synod.client.ValueKey;
 import io.synod.protocol.Digest;
+import io.synod.role.Deterministic;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -12,26 +13,31 @@ import java.util.function.Consumer;
 /**
  * Tracks each submitted value that has an idempotency key and no outcome yet. A later request with the same key and the
  * same value gets the outcome of the first request. A later request with the same key and a different value is refused.
- * An append with a {@linkplain ValueKey#isStandIn stand-in key} shares its outcome with no other request. Only the
- * event loop's thread may use this class.
+ * An append with a {@linkplain ValueKey#isStandIn stand-in key} shares its outcome with no other request.
  */
+@Deterministic
 final class KeysUnderWay {
 
     private record Value(ValueKey key, List<Consumer<ValueOutcome>> outcomes) {}
 
-    private final Map<Long, Value> bySerial = new HashMap<>();
-    private final Map<Digest, Value> byKey = new HashMap<>();
+    private final SubmissionRules rules;
+    private final Map<Long, Value> bySerial = new LinkedHashMap<>();
+    private final Map<Digest, Value> byKey = new LinkedHashMap<>();
+
+    KeysUnderWay(SubmissionRules rules) {
+        this.rules = rules;
+    }
 
     /**
      * Handles a request whose key is already in use by an outstanding value. Returns false if the key is not in use.
      * The request shares the outstanding value's outcome if the two values are equal, and is refused if they differ.
      */
     boolean join(ValueKey key, Consumer<ValueOutcome> outcome) {
-        Value first = key.isStandIn() ? null : byKey.get(key.digest());
+        Value first = rules.identifies(key) ? byKey.get(key.digest()) : null;
         if (first == null) {
             return false;
         }
-        if (first.key().value().equals(key.value())) {
+        if (rules.repeats(first.key(), key)) {
             first.outcomes().add(outcome);
         } else {
             outcome.accept(new ValueOutcome.Refused(RefusalReason.KEY_OF_ANOTHER_VALUE));
@@ -43,7 +49,7 @@ final class KeysUnderWay {
     void begin(long serial, ValueKey key, Consumer<ValueOutcome> outcome) {
         Value value = new Value(key, new ArrayList<>(List.of(outcome)));
         bySerial.put(serial, value);
-        if (!key.isStandIn()) {
+        if (rules.identifies(key)) {
             byKey.put(key.digest(), value);
         }
     }

@@ -15,7 +15,6 @@ import io.synod.protocol.stream.Place;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.protocol.stream.StreamLimits;
 import io.synod.submission.AppendOutcome;
-import io.synod.submission.ConditionalAppends;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.ValueOutcome;
 import java.nio.ByteBuffer;
@@ -32,16 +31,13 @@ public final class Log<T> {
     private record Name(long log, String text) {}
 
     private final Appender appender;
-    private final ConditionalAppends appends;
     private final ReadPointQuestions readPoints;
     private final Learners learners;
     private final Codec<T> codec;
     private volatile Name name = new Name(LogId.UNKNOWN.value(), LogId.UNKNOWN.toString());
 
-    Log(Appender appender, ConditionalAppends appends, ReadPointQuestions readPoints, Learners learners,
-            Codec<T> codec) {
+    Log(Appender appender, ReadPointQuestions readPoints, Learners learners, Codec<T> codec) {
         this.appender = appender;
-        this.appends = appends;
         this.readPoints = readPoints;
         this.learners = learners;
         this.codec = codec;
@@ -125,7 +121,7 @@ public final class Log<T> {
             if (values.size() == 1 && append.conditions.isEmpty() && append.moves.isEmpty()) {
                 // A single value without conditions or moves cannot conflict, so it is batched like a plain value.
                 Bytes labeled = values.getFirst().labels().attachTo(values.getFirst().bytes());
-                appends.requireStreams();
+                appender.requireStreams();
                 return submit(labeled, key);
             }
             AtomicAppend atomic = AtomicAppend.of(key != null, values,
@@ -136,7 +132,7 @@ public final class Log<T> {
                     append.conditions.stream().map(
                             condition -> new AtomicAppend.Condition(condition.stream(), placeOf(condition.since())))
                             .toList());
-            appends.submit(atomic, key == null ? null : Bytes.ofUtf8(key), logOf(append),
+            appender.append(atomic, key == null ? null : Bytes.ofUtf8(key), logOf(append),
                     outcome -> complete(position, outcome));
         } catch (StreamCalls.ImpossibleException e) {
             complete(position, e.outcome());
@@ -162,7 +158,7 @@ public final class Log<T> {
             return positions.isEmpty() ? LogId.UNKNOWN : positions.getFirst().logId();
         }
         for (Position one : positions) {
-            var unused = appends.check(one.logId(), AtomicAppend.of(false, List.of(),
+            var unused = appender.check(one.logId(), AtomicAppend.of(false, List.of(),
                     List.of(new AtomicAppend.Move("-", Place.NOWHERE, placeOf(one))), List.of()));
         }
         return LogId.UNKNOWN;
@@ -261,8 +257,8 @@ public final class Log<T> {
     Position positionOf(String consumer) {
         submitAll();
         try {
-            appends.requireStreams();
-            AppendFindings found = appends.check(LogId.UNKNOWN, AtomicAppend.of(false, List.of(),
+            appender.requireStreams();
+            AppendFindings found = appender.check(LogId.UNKNOWN, AtomicAppend.of(false, List.of(),
                     List.of(new AtomicAppend.Move(consumer, Place.NOWHERE, Place.NOWHERE)), List.of()));
             return positionOf(found.log(), found.consumers().getFirst());
         } catch (StreamCalls.ImpossibleException e) {

@@ -11,7 +11,6 @@ import io.synod.internal.read.LocalLog;
 import io.synod.internal.replicate.ObjectCopy;
 import io.synod.internal.replicate.ReplicatedObject;
 import io.synod.runtime.Threads;
-import io.synod.submission.ConditionalAppends;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class Synod implements AutoCloseable {
 
     /** A client node of this process, together with the objects that write and read the log through that node. */
-    private record OwnNode(Appender appender, LocalLog log, ConditionalAppends appends) {}
+    private record OwnNode(Appender appender, LocalLog log) {}
 
     private final Attachment attachment;
     private final Learners learners;
@@ -95,7 +94,7 @@ public final class Synod implements AutoCloseable {
     /** Returns the log. The codec converts the application's values to bytes and back. */
     public <T> Log<T> log(Codec<T> codec) {
         OwnNode node = values();
-        return new Log<>(node.appender(), node.appends(), node.log().readPoints(), learners, codec);
+        return new Log<>(node.appender(), node.log().readPoints(), learners, codec);
     }
 
     private synchronized OwnNode values() {
@@ -128,10 +127,10 @@ public final class Synod implements AutoCloseable {
     private OwnNode start(boolean forApplication) {
         try {
             Appender appender = Appender.start(attachment.nodes(),
-                    attachment.settings().get().withLocates(forApplication), callbacks, forApplication);
+                    attachment.settings().get().withLocates(forApplication), learners::streamCalls, callbacks,
+                    forApplication);
             learners.follow(appender.node().node()::memberships);
-            return new OwnNode(appender, LocalLog.of(appender.client(), appender.node(), learners),
-                    appender.appends(learners::streamCalls));
+            return new OwnNode(appender, LocalLog.of(appender.client(), appender.node(), learners));
         } catch (ConfigurationException e) {
             throw new SynodException(String.valueOf(e.getMessage()), e);
         } catch (Failure e) {

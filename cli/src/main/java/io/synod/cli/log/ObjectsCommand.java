@@ -95,10 +95,11 @@ public final class ObjectsCommand implements Callable<Integer> {
             print(list(cluster.roster(file), calls), out);
             return ExitStatus.OK.code();
         }
+        Learners learners = Learners.of(file, calls);
         try (Callbacks callbacks = new Callbacks();
-                Appender appender =
-                        Appender.start(role -> ClientNode.of(file, role), file.clientSettings(), callbacks, false)) {
-            out.println(act(new ObjectAdmin(object, appender, Learners.of(file, calls)), "'" + shown(object) + "'"));
+                Appender appender = Appender.start(role -> ClientNode.of(file, role), file.clientSettings(),
+                        learners::streamCalls, callbacks, false)) {
+            out.println(act(new ObjectAdmin(object, appender, learners), "'" + shown(object) + "'"));
             out.flush();
             return ExitStatus.OK.code();
         } catch (IllegalArgumentException e) {

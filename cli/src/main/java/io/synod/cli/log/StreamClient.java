@@ -15,7 +15,6 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.Place;
 import io.synod.submission.AppendOutcome;
-import io.synod.submission.ConditionalAppends;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.ValueOutcome;
 import java.util.List;
@@ -30,22 +29,21 @@ final class StreamClient implements AutoCloseable {
 
     private final Callbacks callbacks = new Callbacks();
     private final Appender appender;
-    private final ConditionalAppends appends;
 
     StreamClient(ClusterFile file, ServiceCalls calls, ClientSettings settings) {
         try {
-            appender = Appender.start(role -> ClientNode.of(file, role), settings, callbacks, true);
+            appender = Appender.start(role -> ClientNode.of(file, role), settings,
+                    Learners.of(file, calls)::streamCalls, callbacks, true);
         } catch (Failure e) {
             callbacks.close();
             throw new CommandFailure(ExitStatus.FAILED, String.valueOf(e.getMessage()), e);
         }
-        appends = appender.appends(Learners.of(file, calls)::streamCalls);
     }
 
     /** Returns where the append stands in the log. */
     ValueOutcome.Decided append(AtomicAppend append) throws InterruptedException {
         BlockingQueue<AppendOutcome> outcome = new ArrayBlockingQueue<>(1);
-        appends.submit(append, null, LogId.UNKNOWN, outcome::add);
+        appender.append(append, null, LogId.UNKNOWN, outcome::add);
         return switch (outcome.take()) {
             case AppendOutcome.Submitted(ValueOutcome.Decided decided) -> decided;
             case AppendOutcome.Submitted(ValueOutcome other) -> throw new CommandFailure(
@@ -77,8 +75,8 @@ final class StreamClient implements AutoCloseable {
     /** Returns where a consumer is; {@link Place#NOWHERE} if there is none of that name. */
     Place positionOf(String consumer) throws InterruptedException {
         try {
-            appends.requireStreams();
-            return appends.check(LogId.UNKNOWN, moving(consumer, Place.NOWHERE, Place.NOWHERE)).consumers().getFirst();
+            appender.requireStreams();
+            return appender.check(LogId.UNKNOWN, moving(consumer, Place.NOWHERE, Place.NOWHERE)).consumers().getFirst();
         } catch (StreamCalls.ImpossibleException e) {
             throw failure(e.outcome());
         }

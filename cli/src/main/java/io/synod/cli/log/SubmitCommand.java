@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -123,10 +124,14 @@ public final class SubmitCommand implements Callable<Integer> {
                 new SubmitReport(outstanding,
                         quiet ? null : new PositionWriter(new FileOutputStream(FileDescriptor.out)));
         long startNanos = System.nanoTime();
+        // Values without labels need no call to a learner, and so no token and no certificates.
+        Supplier<List<StreamCalls>> learners =
+                labels.isEmpty() ? List::of : Learners.of(file, cluster.calls(file))::streamCalls;
         try (Callbacks callbacks = new Callbacks();
-                Appender appender = Appender.start(role -> ClientNode.of(file, role), settings, callbacks, true)) {
+                Appender appender =
+                        Appender.start(role -> ClientNode.of(file, role), settings, learners, callbacks, true)) {
             if (!labels.isEmpty()) {
-                appender.appends(Learners.of(file, cluster.calls(file))::streamCalls).requireStreams();
+                appender.requireStreams();
             }
             @Nullable CommandFailure mistake = submitInput(appender, report, settings.valueBytesMax());
             SubmitTally tally = report.await(submitted);

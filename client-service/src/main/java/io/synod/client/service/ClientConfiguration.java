@@ -1,11 +1,9 @@
 package io.synod.client.service;
 
-import io.synod.cluster.ServiceCalls;
 import io.synod.http.ApiPageConfiguration;
 import io.synod.http.TicketController;
 import io.synod.http.Tickets;
 import io.synod.node.ServerNode;
-import io.synod.node.client.RemoteLearners;
 import io.synod.service.NodeConfiguration;
 import jakarta.servlet.http.HttpServlet;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
@@ -19,9 +17,8 @@ import org.springframework.context.annotation.Import;
 class ClientConfiguration {
 
     @Bean
-    SubmissionConfiguration.Source submissionSource(ServerNode node, ServiceCalls calls) {
-        return new SubmissionConfiguration.Source(node.client(), node.views(),
-                new RemoteLearners(node.core(), calls, null), () -> node.core().node().memberships().logId());
+    SubmissionConfiguration.Source submissionSource(ServerNode node) {
+        return new SubmissionConfiguration.Source(node.client(), node.views());
     }
 
     @Bean

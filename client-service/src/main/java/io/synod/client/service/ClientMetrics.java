@@ -8,7 +8,7 @@ import io.synod.client.ClientStats;
 import io.synod.client.ClientView;
 import io.synod.node.status.NodeViews;
 import io.synod.node.status.RoleProbe;
-import io.synod.submission.ValueSubmissions;
+import io.synod.submission.Submissions;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
@@ -32,11 +32,11 @@ final class ClientMetrics implements MeterBinder {
             100_000, 250_000, 500_000, 1_000_000, 2_500_000, 10_000_000)
             .map(micros -> Duration.ofNanos(micros * 1_000L)).toArray(Duration[]::new);
 
-    private final ValueSubmissions submissions;
+    private final Submissions submissions;
     private final NodeViews views;
     private final RoleProbe<ClientView> probe;
 
-    ClientMetrics(ValueSubmissions submissions, NodeViews views, RoleProbe<ClientView> probe) {
+    ClientMetrics(Submissions submissions, NodeViews views, RoleProbe<ClientView> probe) {
         this.submissions = submissions;
         this.views = views;
         this.probe = probe;

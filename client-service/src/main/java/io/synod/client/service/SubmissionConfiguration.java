@@ -3,15 +3,10 @@ package io.synod.client.service;
 import io.synod.client.ClientSettings;
 import io.synod.node.client.ClientPart;
 import io.synod.node.status.NodeViews;
-import io.synod.protocol.LogId;
 import io.synod.submission.ByteBudget;
-import io.synod.submission.ConditionalAppends;
-import io.synod.submission.StreamCalls;
-import io.synod.submission.ValueSubmissions;
+import io.synod.submission.Submissions;
 import jakarta.servlet.http.HttpServlet;
 import java.time.Duration;
-import java.util.List;
-import java.util.function.Supplier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -37,12 +32,9 @@ public class SubmissionConfiguration {
     /**
      * The client that takes the values.
      *
-     * @param views those of the node that runs it
-     * @param learners gives those who are asked about streams
-     * @param log gives the log that the cluster has now
+     * @param views the views of the node that runs the client
      */
-    public record Source(ClientPart client, NodeViews views, Supplier<List<StreamCalls>> learners,
-            Supplier<LogId> log) {}
+    public record Source(ClientPart client, NodeViews views) {}
 
     /** Holds the servlet, which as a bean of its own Spring Boot would map to a path. */
     public record Posts(HttpServlet servlet) {}
@@ -53,12 +45,12 @@ public class SubmissionConfiguration {
     }
 
     @Bean
-    ValueSubmissions valueSubmissions(Source source) {
+    Submissions submissions(Source source) {
         return source.client().submissions();
     }
 
     @Bean
-    ClientMetrics clientMetrics(ValueSubmissions submissions, Source source) {
+    ClientMetrics clientMetrics(Submissions submissions, Source source) {
         return new ClientMetrics(submissions, source.views(), source.client().probe());
     }
 
@@ -69,19 +61,14 @@ public class SubmissionConfiguration {
     }
 
     @Bean
-    Submitters submitters(ValueSubmissions submissions, ClientSettings settings, Source source) {
-        return new Submitters(submissions::submit, settings.queueValuesMax(), settings.queueBytesMax(),
-                submitter -> new ConditionalAppends(submitter, source.learners(), source.log(),
-                        settings.deadlineNanos()));
+    Submitters submitters(Submissions submissions, ClientSettings settings) {
+        return new Submitters(submissions, submissions::submit, settings.queueValuesMax(), settings.queueBytesMax());
     }
 
     @Bean
-    Posts posts(ValueSubmissions submissions, ClientSettings settings, ByteBudget budget, JsonMapper mapper,
-            Source source) {
+    Posts posts(Submissions submissions, ClientSettings settings, ByteBudget budget, JsonMapper mapper) {
         Duration wait = Duration.ofNanos(settings.deadlineNanos()).plus(OUTCOME_MARGIN);
-        PostedValues posted = new PostedValues(submissions::submit);
-        ConditionalAppends appends =
-                new ConditionalAppends(submissions::submit, source.learners(), source.log(), settings.deadlineNanos());
-        return new Posts(new ValuesServlet(posted::submit, appends, settings.valueBytesMax(), budget, wait, mapper));
+        return new Posts(new ValuesServlet(submissions::submitInTurn, submissions, settings.valueBytesMax(), budget,
+                wait, mapper));
     }
 }

@@ -134,7 +134,7 @@ final class Submitter implements EndingWebSocket {
             List<Bytes> labeled =
                     labels.isEmpty() ? batch.values() : batch.values().stream().map(labels::attachTo).toList();
             if (!labels.isEmpty()) {
-                submitters.appends().requireStreams();
+                submitters.requireStreams();
             }
             submit(new ValueBatch(batch.number(), labeled), format);
         } catch (IllegalArgumentException e) {
@@ -148,8 +148,7 @@ final class Submitter implements EndingWebSocket {
         try {
             AtomicAppend append = request.toAppend(keys != null);
             if (enter(1)) {
-                submitters.appends().submit(append, keys == null ? null : keys(keys, number, 1).getFirst(),
-                        request.log(),
+                submitters.append(append, keys == null ? null : keys(keys, number, 1).getFirst(), request.log(),
                         outcome -> outcomes.add(OutcomeRun.of(number, outcome)));
             }
         } catch (IllegalArgumentException e) {

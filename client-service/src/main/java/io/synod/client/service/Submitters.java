@@ -2,15 +2,18 @@ package io.synod.client.service;
 
 import io.synod.node.reading.EndingWebSocket;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.submission.AppendOutcome;
 import io.synod.submission.ByteBudget;
-import io.synod.submission.ConditionalAppends;
+import io.synod.submission.StreamCalls;
+import io.synod.submission.Submissions;
 import io.synod.submission.ValueOutcome;
-import io.synod.submission.ValueSubmissions;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.web.socket.CloseStatus;
@@ -36,14 +39,14 @@ final class Submitters implements SmartLifecycle {
     private static final CloseStatus STOPS =
             CloseStatus.GOING_AWAY.withReason("this client-service stops; connect again, or to another");
 
-    /** Takes values to the client, as {@link ValueSubmissions} does. */
+    /** Takes values as {@link Submissions#submit(List, List, Submissions.Outcomes)} does. */
     @FunctionalInterface
-    interface Submissions {
-        void submit(List<Bytes> values, @Nullable List<Bytes> keys, ValueSubmissions.Outcomes outcomes);
+    interface Values {
+        void submit(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes outcomes);
     }
 
     private final Submissions submissions;
-    private final ConditionalAppends appends;
+    private final Values target;
     private final int slice;
     private final int overheadBytes;
     private final int bytesMax;
@@ -53,25 +56,23 @@ final class Submitters implements SmartLifecycle {
     private volatile boolean running;
 
     /**
+     * @param target takes the values. It is {@code submissions}, unless a test gives the outcomes itself
      * @param queueValuesMax how many values the client's queue holds
-     * @param queueBytesMax the same in bytes
-     * @param appendsThrough makes what submits appends, which take their room here like values
+     * @param queueBytesMax how many bytes the client's queue holds
      */
-    Submitters(Submissions submissions, int queueValuesMax, long queueBytesMax,
-            Function<ConditionalAppends.Submitter, ConditionalAppends> appendsThrough) {
+    Submitters(Submissions submissions, Values target, int queueValuesMax, long queueBytesMax) {
         this.submissions = submissions;
+        this.target = target;
         int values = Math.max(1, queueValuesMax / 2);
         slice = Math.min(SLICE, values);
         bytesMax = Math.clamp(queueBytesMax / 2, 1, BYTES_MAX);
         overheadBytes = Math.max(OVERHEAD_BYTES, Math.ceilDiv(bytesMax, values));
         room = new Semaphore(bytesMax, true);
         frames = new ByteBudget(queueBytesMax);
-        appends = appendsThrough.apply((value, key, outcome) -> submit(List.of(value), List.of(key),
-                (_, _, result) -> outcome.accept(result)));
     }
 
-    ConditionalAppends appends() {
-        return appends;
+    void requireStreams() throws StreamCalls.ImpossibleException, InterruptedException {
+        submissions.requireStreams();
     }
 
     /** What frames may take that come in parts, until their values are submitted. */
@@ -106,25 +107,43 @@ final class Submitters implements SmartLifecycle {
     }
 
     /** Submits values as soon as there is room for them. */
-    void submit(List<Bytes> values, @Nullable List<Bytes> keys, ValueSubmissions.Outcomes outcomes)
+    void submit(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes outcomes)
             throws InterruptedException {
-        long bytes =
-                (long) values.size() * (keys == null ? overheadBytes : Math.max(overheadBytes, KEYED_OVERHEAD_BYTES));
+        long bytes = 0;
         for (Bytes value : values) {
             bytes += value.length();
         }
-        int taken = (int) Math.min(bytes, bytesMax);
+        int taken = takeRoom(values.size(), bytes, keys != null);
+        target.submit(values, keys, new Settled(values.size(), taken, outcomes));
+    }
+
+    /** Submits an append as soon as there is room for it. The append takes the room of a value with a key. */
+    void append(AtomicAppend append, @Nullable Bytes key, LogId log, Consumer<AppendOutcome> outcome)
+            throws InterruptedException {
+        submissions.submit(append, key, log, bytes -> {
+            int taken = takeRoom(1, bytes, true);
+            return known -> {
+                outcome.accept(known);
+                room.release(taken);
+            };
+        }, outcome);
+    }
+
+    /** Waits for room for values that have so many bytes in all, and returns how much room they have taken. */
+    private int takeRoom(int values, long bytes, boolean keyed) throws InterruptedException {
+        long overhead = (long) values * (keyed ? Math.max(overheadBytes, KEYED_OVERHEAD_BYTES) : overheadBytes);
+        int taken = (int) Math.min(bytes + overhead, bytesMax);
         room.acquire(taken);
-        submissions.submit(values, keys, new Settled(values.size(), taken, outcomes));
+        return taken;
     }
 
     /** Gives the room of values back when all of them have their outcome. One thread at a time tells it outcomes. */
-    private final class Settled implements ValueSubmissions.Outcomes {
+    private final class Settled implements Submissions.Outcomes {
         private int left;
         private final int taken;
-        private final ValueSubmissions.Outcomes outcomes;
+        private final Submissions.Outcomes outcomes;
 
-        Settled(int values, int taken, ValueSubmissions.Outcomes outcomes) {
+        Settled(int values, int taken, Submissions.Outcomes outcomes) {
             this.left = values;
             this.taken = taken;
             this.outcomes = outcomes;

@@ -9,8 +9,8 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.Labels;
 import io.synod.submission.AppendOutcome;
 import io.synod.submission.ByteBudget;
-import io.synod.submission.ConditionalAppends;
 import io.synod.submission.StreamCalls;
+import io.synod.submission.Submissions;
 import io.synod.submission.Timeouts;
 import io.synod.submission.ValueOutcome;
 import jakarta.servlet.ServletException;
@@ -57,7 +57,7 @@ final class ValuesServlet extends HttpServlet {
     private static final long serialVersionUID = 1;
 
     private final transient BiFunction<Bytes, @Nullable Bytes, CompletableFuture<ValueOutcome>> submissions;
-    private final transient ConditionalAppends appends;
+    private final transient Submissions appends;
     private final transient JsonMapper mapper;
     private final int valueBytesMax;
     private final transient ByteBudget budget;
@@ -75,7 +75,7 @@ final class ValuesServlet extends HttpServlet {
      */
     ValuesServlet(
             BiFunction<Bytes, @Nullable Bytes, CompletableFuture<ValueOutcome>> submissions,
-            ConditionalAppends appends,
+            Submissions appends,
             int valueBytesMax,
             ByteBudget budget,
             Duration wait,

@@ -6,9 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.client.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
-import io.synod.submission.ConditionalAppends;
+import io.synod.submission.Submissions;
 import io.synod.submission.ValueOutcome;
-import io.synod.submission.ValueSubmissions;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -51,7 +50,7 @@ class SubmitWebSocketTests {
     private static final int WINDOW = 16_384;
 
     /** What came by one call. */
-    record Submitted(List<Bytes> values, @Nullable List<Bytes> keys, ValueSubmissions.Outcomes outcomes) {
+    record Submitted(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes outcomes) {
         void decide(long instance) {
             outcomes.accept(0, values.size(), new ValueOutcome.Decided(new LogId(1), instance, 0));
         }
@@ -66,9 +65,9 @@ class SubmitWebSocketTests {
 
         @Bean
         @Primary
-        Submitters testSubmitters(BlockingQueue<Submitted> submitted) {
-            return new Submitters((values, keys, outcomes) -> submitted.add(new Submitted(values, keys, outcomes)),
-                    65_536, 32 << 20, SubmitWebSocketTests::withoutLearners);
+        Submitters testSubmitters(BlockingQueue<Submitted> submitted, Submissions submissions) {
+            return new Submitters(submissions,
+                    (values, keys, outcomes) -> submitted.add(new Submitted(values, keys, outcomes)), 65_536, 32 << 20);
         }
     }
 
@@ -287,7 +286,7 @@ class SubmitWebSocketTests {
 
     @Test
     void valuesThatAreSubmittedTogetherFitIntoTheQueue() {
-        Submitters few = new Submitters((_, _, _) -> {}, 5, 100, SubmitWebSocketTests::withoutLearners);
+        Submitters few = new Submitters(new MemoryCluster().submissions(), (_, _, _) -> {}, 5, 100);
         List<Bytes> values = bytes("a", "b", "c", "d", "e", "x".repeat(60), "f");
         assertThat(few.endOfSlice(values, 0, false)).isEqualTo(2);
         assertThat(few.endOfSlice(values, 4, false)).isEqualTo(5);
@@ -338,9 +337,5 @@ class SubmitWebSocketTests {
             String answers = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
             assertThat(answers.split("HTTP/1.1 200", -1)).hasSize(152);
         }
-    }
-
-    static ConditionalAppends withoutLearners(ConditionalAppends.Submitter submitter) {
-        return new ConditionalAppends(submitter, List::of, () -> LogId.UNKNOWN, 0);
     }
 }

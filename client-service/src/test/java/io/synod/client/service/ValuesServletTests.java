@@ -40,7 +40,7 @@ class ValuesServletTests {
     private CompletableFuture<ValueOutcome> outcome = new CompletableFuture<>();
     private final ByteBudget budget = new ByteBudget(2 * VALUE_BYTES_MAX);
     private final ValuesServlet servlet = new ValuesServlet(this::submit,
-            SubmitWebSocketTests.withoutLearners((_, _, _) -> {}), VALUE_BYTES_MAX, budget,
+            new MemoryCluster().submissions(), VALUE_BYTES_MAX, budget,
             Duration.ofMillis(10), problemMapper());
     private final MockMvcTester mvc = MockMvcTester.create(MockMvcBuilders.standaloneSetup(new Container()).build());
 

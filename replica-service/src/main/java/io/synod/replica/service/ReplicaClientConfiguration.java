@@ -34,15 +34,14 @@ class ReplicaClientConfiguration {
     private static final int PHASE = Integer.MAX_VALUE / 2 + 2;
 
     @Bean
-    ReplicaClient replicaClient(ServerNode node) {
-        return new ReplicaClient(node.core().description(), node.placement());
+    ReplicaClient replicaClient(ServerNode node, ServiceCalls calls) {
+        return new ReplicaClient(node.core().description(), node.placement(),
+                new RemoteLearners(node.core(), calls, new InProcessStreamCalls(new StreamChecks(node.learner()))));
     }
 
     @Bean
-    SubmissionConfiguration.Source submissionSource(ReplicaClient client, ServerNode node, ServiceCalls calls) {
-        return new SubmissionConfiguration.Source(client.part(), client.views(),
-                new RemoteLearners(node.core(), calls, new InProcessStreamCalls(new StreamChecks(node.learner()))),
-                () -> node.core().node().memberships().logId());
+    SubmissionConfiguration.Source submissionSource(ReplicaClient client) {
+        return new SubmissionConfiguration.Source(client.part(), client.views());
     }
 
     @Bean

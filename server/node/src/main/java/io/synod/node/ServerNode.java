@@ -13,6 +13,7 @@ import io.synod.cluster.SpokenLevels;
 import io.synod.logging.Logger;
 import io.synod.node.acceptor.AcceptorPart;
 import io.synod.node.client.ClientPart;
+import io.synod.node.client.RemoteLearners;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.part.HttpTokens;
 import io.synod.node.part.NodeCore;
@@ -125,7 +126,7 @@ public final class ServerNode implements AutoCloseable {
             parts.add(new LearnerPart(core, learner, calls));
         }
         if (client != null) {
-            parts.add(new ClientPart(description, loop, client));
+            parts.add(new ClientPart(description, node, loop, client, new RemoteLearners(core, calls, null)));
         }
         List<RoleProbe<?>> probes = new ArrayList<>();
         for (RolePart part : parts) {

@@ -167,7 +167,10 @@ public final class InProcessCluster implements AutoCloseable {
         for (int left = count; left > 0 || !underWay.isEmpty();) {
             if (left > 0 && underWay.size() < OUTSTANDING) {
                 byte[] value = String.valueOf(++submitted).getBytes(StandardCharsets.UTF_8);
-                underWay.add(node("client-0").client().submissions().submit(Bytes.wrap(value), null));
+                CompletableFuture<ValueOutcome> outcome = new CompletableFuture<>();
+                node("client-0").client().submissions().submit(List.of(Bytes.wrap(value)), null,
+                        (_, _, known) -> outcome.complete(known));
+                underWay.add(outcome);
                 left--;
             } else {
                 assertThat(underWay.remove().join()).isInstanceOf(ValueOutcome.Decided.class);

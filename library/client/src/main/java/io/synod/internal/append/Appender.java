@@ -6,12 +6,15 @@ import io.synod.client.ClientSettings;
 import io.synod.cluster.ClientNode;
 import io.synod.internal.Failure;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.AppendFindings;
+import io.synod.protocol.stream.AtomicAppend;
 import io.synod.role.Role;
+import io.synod.submission.AppendOutcome;
 import io.synod.submission.ByteBudget;
-import io.synod.submission.ConditionalAppends;
 import io.synod.submission.StreamCalls;
+import io.synod.submission.Submissions;
 import io.synod.submission.ValueOutcome;
-import io.synod.submission.ValueSubmissions;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -22,8 +25,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Submits values through a client node of its own. A thread that submits while 16 MB are under way waits until there is room. The values of one
- * thread keep their order in the log. Thread-safe.
+ * Runs a client node for the library or the command line, and passes values and appends to the node's
+ * {@link Submissions}. This class adds what an application needs: a limit on memory, statistics, and the thread of the
+ * callbacks. A thread that submits while 16 MB are under way waits until there is room. The values of one thread keep
+ * their order in the log. Thread-safe.
  */
 public final class Appender implements AutoCloseable {
 
@@ -33,7 +38,7 @@ public final class Appender implements AutoCloseable {
     private final Client client;
     private final long deadlineNanos;
     private final ClientNode node;
-    private final ValueSubmissions submissions;
+    private final Submissions submissions;
     private final Callbacks callbacks;
     /** Runs the code that is told the outcomes. */
     private final Executor outcomes;
@@ -48,11 +53,12 @@ public final class Appender implements AutoCloseable {
     private final LongAdder refused = new LongAdder();
     private final LongAdder unknown = new LongAdder();
 
-    private Appender(Function<Role, ClientNode> nodes, ClientSettings settings, Callbacks callbacks,
-            boolean forApplication) {
+    private Appender(Function<Role, ClientNode> nodes, ClientSettings settings,
+            Supplier<List<StreamCalls>> learners, Callbacks callbacks, boolean forApplication) {
         this.client = new Client(settings, ClientNode.newRandom());
         this.node = nodes.apply(client);
-        this.submissions = new ValueSubmissions(client, node::loop);
+        this.submissions = new Submissions(client, node.loop(), settings.deadlineNanos(),
+                () -> node.node().memberships().logId(), learners);
         this.callbacks = callbacks;
         this.deadlineNanos = settings.deadlineNanos();
         this.outcomes = forApplication ? this::callBack : Runnable::run;
@@ -68,13 +74,14 @@ public final class Appender implements AutoCloseable {
      * Starts an appender with its client node.
      *
      * @param nodes makes the node of the client, which does not run yet
+     * @param learners gives the learners that are asked about streams; it must not block
      * @param forApplication whether outcomes are told on the thread of the callbacks. Otherwise they are told on the loop's thread, or on the
      *        submitting thread
      * @throws Failure if no UDP socket can be opened
      */
-    public static Appender start(Function<Role, ClientNode> nodes, ClientSettings settings, Callbacks callbacks,
-            boolean forApplication) {
-        Appender appender = new Appender(nodes, settings, callbacks, forApplication);
+    public static Appender start(Function<Role, ClientNode> nodes, ClientSettings settings,
+            Supplier<List<StreamCalls>> learners, Callbacks callbacks, boolean forApplication) {
+        Appender appender = new Appender(nodes, settings, learners, callbacks, forApplication);
         try {
             appender.node.start();
         } catch (IOException e) {
@@ -103,7 +110,7 @@ public final class Appender implements AutoCloseable {
      * @param values at least one, and no more than the client's queue holds; not to be changed afterwards
      * @param told is told the outcome of each value once; it must not throw
      */
-    public void submit(List<Bytes> values, ValueSubmissions.Outcomes told) throws InterruptedException {
+    public void submit(List<Bytes> values, Submissions.Outcomes told) throws InterruptedException {
         budget.take(ValueGroup.roomOf(values));
         send(values, null, told);
     }
@@ -123,19 +130,39 @@ public final class Appender implements AutoCloseable {
         return deadlineNanos;
     }
 
-    /** Returns what submits appends through this appender, and asks learners about them. */
-    public ConditionalAppends appends(Supplier<? extends List<? extends StreamCalls>> learners) {
-        return new ConditionalAppends((value, key, outcome) -> {
-            List<Bytes> one = List.of(value);
+    /**
+     * Submits an append as soon as there is room, as {@link Submissions} describes.
+     *
+     * @param outcome is told the outcome once; it must neither wait nor throw
+     */
+    public void append(AtomicAppend append, @Nullable Bytes key, LogId log, Consumer<AppendOutcome> outcome)
+            throws InterruptedException {
+        submissions.submit(append, key, log, bytes -> {
             if (budget.isUsedUp()) {
                 submitAll();
             }
-            budget.take(ValueGroup.roomOf(one));
+            budget.take(ValueGroup.roomOf(bytes));
             if (callbacks.isThisThread()) {
                 submitPutOff();
             }
-            send(one, List.of(key), (first, count, known) -> outcome.accept(known));
-        }, learners, () -> node.node().memberships().logId(), deadlineNanos);
+            return known -> {
+                budget.give(ValueGroup.roomOf(bytes));
+                (known instanceof AppendOutcome.Submitted submitted ? counterOf(submitted.outcome()) : refused)
+                        .increment();
+                outcomes.execute(() -> outcome.accept(known));
+            };
+        }, outcome);
+    }
+
+    /** See {@link Submissions#requireStreams}. */
+    public void requireStreams() throws StreamCalls.ImpossibleException, InterruptedException {
+        submissions.requireStreams();
+    }
+
+    /** See {@link Submissions#check}. */
+    public AppendFindings check(LogId log, AtomicAppend append)
+            throws StreamCalls.ImpossibleException, InterruptedException {
+        return submissions.check(log, append);
     }
 
     /** Waits until there is room for a value, and takes it for a value of a {@link ValueGroup}. */
@@ -183,7 +210,7 @@ public final class Appender implements AutoCloseable {
         }
     }
 
-    private void send(List<Bytes> values, @Nullable List<Bytes> keys, ValueSubmissions.Outcomes told) {
+    private void send(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes told) {
         submissions.submit(values, keys, (first, count, outcome) -> {
             budget.give(ValueGroup.roomOf(values.subList(first, first + count)));
             counterOf(outcome).add(count);

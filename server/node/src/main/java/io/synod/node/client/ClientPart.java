@@ -24,9 +24,13 @@ import io.synod.node.part.RolePart;
 import io.synod.node.status.RoleProbe;
 import io.synod.protocol.NodeType;
 import io.synod.runtime.EventLoop;
+import io.synod.runtime.Node;
 import io.synod.runtime.OutputSink;
-import io.synod.submission.ValueSubmissions;
+import io.synod.submission.StreamCalls;
+import io.synod.submission.Submissions;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
 
 /** The client of a node, through which other threads submit values. Thread-safe. */
 public final class ClientPart implements RolePart {
@@ -34,12 +38,15 @@ public final class ClientPart implements RolePart {
     private final ClientSettings settings;
     private final ClientProbe probe;
     private final ClientStatusLogger statusLogger = new ClientStatusLogger();
-    private final ValueSubmissions submissions;
+    private final Submissions submissions;
 
-    public ClientPart(NodeDescription description, EventLoop loop, Client role) {
+    /** @param learners gives the learners that are asked about streams */
+    public ClientPart(NodeDescription description, Node node, EventLoop loop, Client role,
+            Supplier<List<StreamCalls>> learners) {
         this.settings = settings(description);
         this.probe = new ClientProbe(role, description.quorums());
-        this.submissions = new ValueSubmissions(role, () -> loop);
+        this.submissions =
+                new Submissions(role, loop, settings.deadlineNanos(), () -> node.memberships().logId(), learners);
     }
 
     /**
@@ -88,7 +95,7 @@ public final class ClientPart implements RolePart {
         return settings;
     }
 
-    public ValueSubmissions submissions() {
+    public Submissions submissions() {
         return submissions;
     }
 

@@ -6,8 +6,10 @@ import io.synod.cluster.ConfigurationException;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.part.Placement;
 import io.synod.node.status.NodeViews;
+import io.synod.submission.StreamCalls;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The client through which a replica takes values itself. It is a node of its own in the replica's process. Thread-safe. */
 public final class ReplicaClient implements AutoCloseable {
@@ -19,12 +21,13 @@ public final class ReplicaClient implements AutoCloseable {
     /**
      * Makes the client, which does not run yet.
      *
+     * @param learners gives the learners that are asked about streams
      * @throws ConfigurationException if its properties do not fit each other or the cluster
      */
-    public ReplicaClient(NodeDescription replica, Placement placement) {
+    public ReplicaClient(NodeDescription replica, Placement placement, Supplier<List<StreamCalls>> learners) {
         Client role = new Client(ClientPart.settings(replica), ClientNode.newRandom());
         this.node = placement.newClient(replica, role);
-        this.part = new ClientPart(replica, node.loop(), role);
+        this.part = new ClientPart(replica, node.node(), node.loop(), role, learners);
         this.views = new NodeViews(node.loop(), node.node(), List.of(part.probe()));
         node.addOutputs(part.outputs());
     }

@@ -1,4 +1,4 @@
-package io.synod.client.service;
+package io.synod.submission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

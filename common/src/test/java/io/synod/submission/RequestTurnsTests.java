@@ -1,12 +1,10 @@
-package io.synod.client.service;
+package io.synod.submission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.client.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
-import io.synod.submission.ValueOutcome;
-import io.synod.submission.ValueSubmissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -20,19 +18,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
-class PostedValuesTests {
+class RequestTurnsTests {
 
     private static final Bytes OPENER = Bytes.ofUtf8("begins the first turn");
     private static final List<Bytes> CROWD = List.of(Bytes.ofUtf8("a"), Bytes.ofUtf8("b"));
 
-    private record Submitted(List<Bytes> values, @Nullable List<Bytes> keys, ValueSubmissions.Outcomes outcomes) {}
+    private record Submitted(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes outcomes) {}
 
     private final BlockingQueue<Submitted> submitted = new LinkedBlockingQueue<>();
     private final List<CompletableFuture<ValueOutcome>> outcomes = new ArrayList<>();
     private final AtomicLong nanos = new AtomicLong(TimeUnit.HOURS.toNanos(1));
-    private final PostedValues posted = new PostedValues(this::submit, TimeUnit.HOURS.toMillis(1), nanos::get);
+    private final RequestTurns posted = new RequestTurns(this::submit, TimeUnit.HOURS.toMillis(1), nanos::get);
 
-    private void submit(List<Bytes> values, @Nullable List<Bytes> keys, ValueSubmissions.Outcomes told) {
+    private void submit(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes told) {
         if (values.contains(OPENER)) {
             CROWD.forEach(value -> outcomes.add(posted.submit(value, null)));
             told.accept(0, 1, decided(0));
@@ -47,7 +45,7 @@ class PostedValuesTests {
 
     @BeforeEach
     void crowd() {
-        for (int i = 0; i < PostedValues.AT_ONCE_MAX; i++) {
+        for (int i = 0; i < RequestTurns.AT_ONCE_MAX; i++) {
             assertThat(posted.submit(Bytes.ofUtf8("early"), null)).isNotDone();
             assertThat(submitted.poll()).as("submitted at once").isNotNull();
         }

@@ -1,4 +1,4 @@
-package io.synod.client.service;
+package io.synod.submission;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -13,12 +13,12 @@ final class Linger {
     /**
      * Begins the wait.
      *
-     * @param requests how many are expected, 1 or more
-     * @param then is run once, by the thread of the last request or by a timer's; must not wait
+     * @param requests how many requests are expected, 1 or more
+     * @param then is run once, by the thread of the last request or by a timer's thread; it must not block
      */
     Linger(int requests, long nanosMax, Runnable then) {
         missing = new AtomicInteger(requests);
-        var _ = over.completeOnTimeout(null, nanosMax, TimeUnit.NANOSECONDS).thenRun(then);
+        var unused = over.completeOnTimeout(null, nanosMax, TimeUnit.NANOSECONDS).thenRun(then);
     }
 
     void arrived() {

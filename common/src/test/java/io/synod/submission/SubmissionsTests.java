@@ -1,6 +1,7 @@
 package io.synod.submission;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.client.Client;
 import io.synod.client.ClientOutput;
@@ -22,6 +23,7 @@ import io.synod.runtime.DatagramHandler;
 import io.synod.runtime.EventLoop;
 import io.synod.runtime.Node;
 import io.synod.runtime.NodeSettings;
+import io.synod.runtime.OutputSink;
 import io.synod.runtime.Transport;
 import java.io.IOException;
 import java.net.SocketAddress;
@@ -32,13 +34,17 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
-class ValueSubmissionsTests {
+@Timeout(30)
+class SubmissionsTests {
 
     private static final ClusterLayout LAYOUT = new ClusterLayout(1, 1, 1, false);
 
@@ -79,17 +85,42 @@ class ValueSubmissionsTests {
     }
 
     private final Client client = new Client(ClientSettings.of(LAYOUT, Quorums.majority(1)), new SplittableRandom(1));
-    private final AtomicReference<@Nullable EventLoop> loops = new AtomicReference<>();
-    private final ValueSubmissions submissions = new ValueSubmissions(client, loops::get);
+    private final Silence network = new Silence();
+    private final List<OutputSink> sinks = new ArrayList<>();
+    private final EventLoop loop = new EventLoop(new Node(NodeSettings.of(NodeType.CLIENT, 0, 7, 1, LAYOUT, 1_472),
+            List.of(client), (_, _) -> {}, OutputSink.toAll(sinks), network, new SplittableRandom(2)), network);
+    private final HeldLearner learner = new HeldLearner();
+    private final Submissions submissions =
+            new Submissions(client, loop, 0, () -> LogId.UNKNOWN, () -> List.of(learner));
 
-    private EventLoop start() throws IOException {
-        Silence network = new Silence();
-        Node node = new Node(NodeSettings.of(NodeType.CLIENT, 0, 7, 1, LAYOUT, 1_472), List.of(client), (_, _) -> {},
-                submissions, network, new SplittableRandom(2));
-        EventLoop loop = new EventLoop(node, network);
-        loops.set(loop);
+    /** A learner that reports its level only when the test lets it, and whose checks throw. */
+    private static final class HeldLearner implements StreamCalls {
+        private final Semaphore asked = new Semaphore(0);
+        private final Semaphore answers = new Semaphore(0);
+
+        @Override
+        public int streamLevel() throws InterruptedException {
+            asked.release();
+            answers.acquire();
+            return Levels.LINKS;
+        }
+
+        @Override
+        public AppendFindings check(LogId log, AtomicAppend append) {
+            throw new IllegalArgumentException("not understood");
+        }
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        sinks.add(submissions);
         loop.start("test-loop");
-        return loop;
+    }
+
+    @AfterEach
+    void stop() {
+        loop.stop();
+        learner.answers.release();
     }
 
     private static List<Bytes> values(String... texts) {
@@ -98,7 +129,6 @@ class ValueSubmissionsTests {
 
     @Test
     void valuesThatAreSubmittedTogetherGetTheirOutcomesInRanges() throws Exception {
-        EventLoop loop = start();
         List<String> told = new CopyOnWriteArrayList<>();
         submissions.submit(values("a", "b", "c"), null, (first, count, outcome) -> told.add(
                 "abc " + first + "+" + count + " " + outcome));
@@ -116,12 +146,10 @@ class ValueSubmissionsTests {
                 "abc 2+1 " + new ValueOutcome.Decided(log, 43, 0),
                 "de 0+1 " + new ValueOutcome.Decided(log, 43, 1),
                 "de 1+1 " + new ValueOutcome.Unknown(new SessionId(5, 1), 12));
-        loop.stop();
     }
 
     @Test
     void aValueThatIsTooLargeIsRefusedAlone() throws Exception {
-        EventLoop loop = start();
         List<String> told = new CopyOnWriteArrayList<>();
         submissions.submit(values("a", "x".repeat(ProtocolLimits.VALUE_BYTES_USUAL + 1), "b"), null,
                 (first, count, outcome) -> told.add(first + "+" + count + " " + outcome));
@@ -133,64 +161,97 @@ class ValueSubmissionsTests {
                 "1+1 " + new ValueOutcome.Refused(RefusalReason.TOO_LARGE),
                 "0+1 " + new ValueOutcome.Decided(client.logId(), 42, 7),
                 "2+1 " + new ValueOutcome.Decided(client.logId(), 42, 8));
-        loop.stop();
     }
 
-    /** The servlet and the WebSocket of a service are two such doors. */
     @Test
-    void appendsWithoutAKeyThatComeThroughTwoDoorsGetOneOutcomeEach() throws Exception {
-        EventLoop loop = start();
-        CompletableFuture<AppendOutcome> alice = appendThroughANewDoor("alice");
-        CompletableFuture<AppendOutcome> bob = appendThroughANewDoor("bob");
-        loop.call((_, _) -> {
-            submissions.accept(new ClientOutput.Decided(0, 1, 1, 4, 0, 0));
-            submissions.accept(new ClientOutput.Decided(0, 2, 1, 5, 0, 0));
-            return 0;
-        }).get(10, TimeUnit.SECONDS);
-        assertThat(List.of(alice.get(10, TimeUnit.SECONDS), bob.get(10, TimeUnit.SECONDS))).containsExactly(
-                new AppendOutcome.Submitted(new ValueOutcome.Decided(client.logId(), 4, 0)),
-                new AppendOutcome.Submitted(new ValueOutcome.Decided(client.logId(), 5, 0)));
-        loop.stop();
+    void appendsWithoutAKeyGetOneOutcomeEach() throws Exception {
+        learner.answers.release();
+        CompletableFuture<AppendOutcome> alice = append("alice");
+        CompletableFuture<AppendOutcome> bob = append("bob");
+        decide(1, 2);
+        assertThat(List.of(alice.get(), bob.get())).containsExactly(
+                new AppendOutcome.Submitted(decided(1)), new AppendOutcome.Submitted(decided(2)));
     }
 
-    private CompletableFuture<AppendOutcome> appendThroughANewDoor(String value) throws InterruptedException {
-        StreamCalls learner = new StreamCalls() {
-            @Override
-            public int streamLevel() {
-                return Levels.LINKS;
-            }
+    @Test
+    void onlyTheThreadWhoseAppendNeedsALearnerWaitsAndItsOrderIsKept() throws Exception {
+        FutureTask<List<CompletableFuture<?>>> waiter =
+                new FutureTask<>(() -> List.of(append("first"), submit(Bytes.ofUtf8("second"), null)));
+        Thread.startVirtualThread(waiter);
+        learner.asked.acquire();
+        CompletableFuture<ValueOutcome> other = submit(Bytes.ofUtf8("of another thread"), null);
+        learner.answers.release();
+        List<CompletableFuture<?>> own = waiter.get();
+        decide(1, 2, 3);
+        assertThat(List.<Object>of(other.get(), own.get(0).get(), own.get(1).get()))
+                .containsExactly(decided(1), new AppendOutcome.Submitted(decided(2)), decided(3));
+    }
 
-            @Override
-            public AppendFindings check(LogId log, AtomicAppend append) {
-                throw new AssertionError("no append was refused");
+    @Test
+    void anAppendThatWaitsForALearnerIsRefusedWhenTheNodeStopsAndLaterOnesToo() throws Exception {
+        FutureTask<AppendOutcome> waiter = new FutureTask<>(() -> append("first").get());
+        Thread.startVirtualThread(waiter);
+        learner.asked.acquire();
+        loop.stop();
+        assertThat(List.of(waiter.get(), append("later").get())).containsOnly(new AppendOutcome.Submitted(
+                new ValueOutcome.Refused(RefusalReason.NOT_RUNNING, "the node has stopped")));
+    }
+
+    @Test
+    void anExceptionOfACheckReachesItsCallerAndTheNodeGoesOn() throws Exception {
+        assertThatThrownBy(() -> submissions.check(LogId.UNKNOWN, appendOf("a"))).hasMessage("not understood");
+        CompletableFuture<ValueOutcome> value = submit(Bytes.ofUtf8("a"), null);
+        decide(1);
+        assertThat(value.get()).isEqualTo(decided(1));
+    }
+
+    /** Decides each value in the instance whose number is the value's serial. */
+    private void decide(int... serials) throws Exception {
+        loop.call((_, _) -> {
+            for (int serial : serials) {
+                submissions.accept(new ClientOutput.Decided(0, serial, 1, serial, 0, 0));
             }
-        };
-        AtomicAppend append = AtomicAppend.of(false, List.of(new AtomicAppend.Value(Labels.NONE, Bytes.ofUtf8(value))),
-                List.of(), List.of());
+            return 0;
+        }).get();
+    }
+
+    private ValueOutcome decided(long instance) {
+        return new ValueOutcome.Decided(client.logId(), instance, 0);
+    }
+
+    private static AtomicAppend appendOf(String value) {
+        return AtomicAppend.of(false, List.of(new AtomicAppend.Value(Labels.NONE, Bytes.ofUtf8(value))), List.of(),
+                List.of());
+    }
+
+    private CompletableFuture<AppendOutcome> append(String value) throws InterruptedException {
         CompletableFuture<AppendOutcome> outcome = new CompletableFuture<>();
-        new ConditionalAppends(submissions::submit, () -> List.of(learner), () -> LogId.UNKNOWN, 0)
-                .submit(append, null, LogId.UNKNOWN, outcome::complete);
+        submissions.submit(appendOf(value), null, LogId.UNKNOWN, outcome::complete);
+        return outcome;
+    }
+
+    private CompletableFuture<ValueOutcome> submit(Bytes value, @Nullable Bytes key) {
+        CompletableFuture<ValueOutcome> outcome = new CompletableFuture<>();
+        submissions.submit(List.of(value), key == null ? null : List.of(key), (_, _, known) -> outcome.complete(known));
         return outcome;
     }
 
     /** Nobody would ever say what became of them. */
     @Test
     void valuesThatMakeTheNodeFailGetAnOutcomeAndLaterOnesToo() throws Exception {
-        start();
         CompletableFuture<ValueOutcome> first = new CompletableFuture<>();
         submissions.submit(Arrays.asList((Bytes) null), null, (_, _, outcome) -> first.complete(outcome));
         assertThat(first.get(10, TimeUnit.SECONDS)).isInstanceOf(ValueOutcome.NodeFailed.class);
         for (int i = 0; i < 3; i++) {
-            assertThat(submissions.submit(Bytes.ofUtf8("later"), null).get(10, TimeUnit.SECONDS))
+            assertThat(submit(Bytes.ofUtf8("later"), null).get(10, TimeUnit.SECONDS))
                     .isInstanceOfAny(ValueOutcome.NodeFailed.class, ValueOutcome.Refused.class);
         }
     }
 
     @Test
     void valuesUnderWayGetAnOutcomeWhenTheNodeFails() throws Exception {
-        EventLoop loop = start();
-        CompletableFuture<ValueOutcome> value = submissions.submit(Bytes.ofUtf8("a"), null);
-        CompletableFuture<ValueOutcome> keyed = submissions.submit(Bytes.ofUtf8("b"), Bytes.ofUtf8("key"));
+        CompletableFuture<ValueOutcome> value = submit(Bytes.ofUtf8("a"), null);
+        CompletableFuture<ValueOutcome> keyed = submit(Bytes.ofUtf8("b"), Bytes.ofUtf8("key"));
         // After these, since tasks run in their order.
         assertThat(loop.execute((_, _) -> {
             throw new IllegalStateException("a rule is broken");
@@ -199,13 +260,12 @@ class ValueSubmissionsTests {
         ValueOutcome failed = new ValueOutcome.NodeFailed(why);
         assertThat(value.get(10, TimeUnit.SECONDS)).isEqualTo(failed);
         assertThat(keyed.get(10, TimeUnit.SECONDS)).isEqualTo(failed);
-        assertThat(submissions.submit(Bytes.ofUtf8("c"), null).get(10, TimeUnit.SECONDS))
+        assertThat(submit(Bytes.ofUtf8("c"), null).get(10, TimeUnit.SECONDS))
                 .isEqualTo(new ValueOutcome.Refused(RefusalReason.NOT_RUNNING, why));
     }
 
     /** Keeps the loop busy while {@code calls} runs, so that it takes them together, and waits until it has failed. */
     private void failOn(Runnable calls) throws Exception {
-        EventLoop loop = start();
         Semaphore submitted = new Semaphore(0);
         assertThat(loop.execute((_, _) -> submitted.acquireUninterruptibly())).isTrue();
         calls.run();

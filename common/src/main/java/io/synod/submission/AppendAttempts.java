@@ -1,0 +1,161 @@
+package io.synod.submission;
+
+import io.synod.protocol.Bytes;
+import io.synod.protocol.stream.AppendFindings;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.StreamLimits;
+import io.synod.role.Deterministic;
+import io.synod.submission.AppendOutcome.Impossible;
+import io.synod.submission.AppendOutcome.Obstacle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Submits atomic appends, and finds out the reason when an append is refused. Learners check the conditions of an
+ * append against a table that holds only the most recently written streams. If a stream has dropped out of that table,
+ * a condition with an old position may fail although the stream is unchanged. This class then submits the append again
+ * with a newer position (rule T6).
+ */
+@Deterministic
+final class AppendAttempts {
+
+    /** The memory that all refused appends may take up while learners are asked why they were refused. */
+    private static final long EXPLAINING_BYTES_MAX = 64 << 20;
+
+    /** The memory that the question about one refused append takes up, in addition to the append's values. */
+    private static final int EXPLAINING_OVERHEAD_BYTES = 16 << 10;
+
+    /**
+     * One submission of an append.
+     *
+     * @param endNanos the time after which the append's conditions are no longer brought up to date
+     * @param conflict the conflict that this attempt has to confirm (rule T7); null if none has been found
+     */
+    record Attempt(Object caller, EncodedAppend encoded, long endNanos, @Nullable AppendOutcome conflict) {}
+
+    private final OutstandingCalls calls;
+    private final LearnerQuestions questions;
+    private final SubmissionRules rules;
+    private final LongSupplier nowNanos;
+    private final Consumer<SubmissionEffect> effects;
+    private long explainingBytes;
+
+    /** @param nowNanos gives the time of the input that the machine is handling */
+    AppendAttempts(OutstandingCalls calls, LearnerQuestions questions, SubmissionRules rules, LongSupplier nowNanos,
+            Consumer<SubmissionEffect> effects) {
+        this.calls = calls;
+        this.questions = questions;
+        this.rules = rules;
+        this.nowNanos = nowNanos;
+        this.effects = effects;
+    }
+
+    void submit(Attempt attempt) {
+        calls.pass(attempt, List.of(attempt.encoded.bytes()), List.of(attempt.encoded.key()), nowNanos.getAsLong());
+    }
+
+    void onOutcome(Attempt attempt, ValueOutcome outcome) {
+        if (!rules.mayRetry(outcome)) {
+            end(attempt, new AppendOutcome.Submitted(outcome));
+        } else if (attempt.conflict != null) {
+            end(attempt, attempt.conflict);
+        } else {
+            explain(attempt);
+        }
+    }
+
+    private void end(Attempt attempt, AppendOutcome outcome) {
+        effects.accept(new SubmissionEffect.AppendEnded(attempt.caller, outcome));
+    }
+
+    /** Asks the learners why an append was refused. */
+    private void explain(Attempt attempt) {
+        AtomicAppend append = attempt.encoded.append();
+        long bytes = append.values().stream().mapToLong(Bytes::length).sum() + EXPLAINING_OVERHEAD_BYTES;
+        if (explainingBytes + bytes > EXPLAINING_BYTES_MAX) {
+            end(attempt, new Impossible(Obstacle.UNAVAILABLE,
+                    "the append was refused, and too many others wait for a learner to say why"));
+            return;
+        }
+        explainingBytes += bytes;
+        questions.check(attempt.encoded.log(), append, answer -> {
+            explainingBytes -= bytes;
+            switch (answer) {
+                case LearnerAnswer.Found found -> onFindings(attempt, found.findings());
+                case LearnerAnswer.Denied denied -> end(attempt, denied.outcome());
+                case LearnerAnswer.Thrown thrown -> end(attempt, new Impossible(Obstacle.UNAVAILABLE,
+                        "the append was refused, and why is not known: " + thrown.exception()));
+            }
+        });
+    }
+
+    private void onFindings(Attempt attempt, AppendFindings findings) {
+        AtomicAppend append = attempt.encoded.append();
+        List<AppendOutcome.Conflict> conflicts = conflictsOf(append, findings);
+        if (conflicts.isEmpty()) {
+            renew(attempt, findings);
+            return;
+        }
+        AppendOutcome conflict = new AppendOutcome.Conflicting(findings.log(), conflicts);
+        if (rules.confirmsConflict(append.hasKey())) {
+            submit(new Attempt(attempt.caller, attempt.encoded, attempt.endNanos, conflict));
+        } else {
+            end(attempt, conflict);
+        }
+    }
+
+    private List<AppendOutcome.Conflict> conflictsOf(AtomicAppend append, AppendFindings findings) {
+        List<AppendOutcome.Conflict> conflicts = new ArrayList<>();
+        for (int i = 0; i < append.conditions().size(); i++) {
+            AtomicAppend.Condition condition = append.conditions().get(i);
+            if (rules.hasChanged(findings.conditions().get(i))) {
+                conflicts.add(new AppendOutcome.Conflict(false, condition.stream(), condition.since(),
+                        findings.conditions().get(i).place()));
+            }
+        }
+        for (int i = 0; i < append.moves().size(); i++) {
+            AtomicAppend.Move move = append.moves().get(i);
+            if (!findings.consumers().get(i).equals(move.from())) {
+                conflicts.add(
+                        new AppendOutcome.Conflict(true, move.consumer(), move.from(), findings.consumers().get(i)));
+            }
+        }
+        return conflicts;
+    }
+
+    /**
+     * Submits the append again with updated conditions. A learner has found each stream unchanged up to some position,
+     * and the stream's condition now names that position.
+     */
+    private void renew(Attempt attempt, AppendFindings findings) {
+        AtomicAppend append = attempt.encoded.append();
+        List<AtomicAppend.Condition> conditions = new ArrayList<>();
+        for (AtomicAppend.Condition condition : append.conditions()) {
+            AppendFindings.Finding finding = findings.conditions().get(conditions.size());
+            if (rules.isGone(finding)) {
+                end(attempt, new Impossible(Obstacle.GONE,
+                        "whether the stream '" + condition.stream() + "' has changed since "
+                                + condition.since() + " is not known, because the log is retained only from "
+                                + finding.place() + " on; read the stream again"));
+                return;
+            }
+            conditions.add(new AtomicAppend.Condition(condition.stream(), finding.place()));
+        }
+        long added = append.moves().stream()
+                .mapToLong(move -> (move.to().isNowhere() ? 0 : 1) - (move.from().isNowhere() ? 0 : 1)).sum();
+        if (findings.consumerCount() + added > StreamLimits.CONSUMERS_MAX) {
+            end(attempt, new Impossible(Obstacle.TOO_MANY_CONSUMERS,
+                    "the log has " + findings.consumerCount() + " consumers, and may have " + StreamLimits.CONSUMERS_MAX
+                            + "; 'synod consumers delete' makes room"));
+        } else if (nowNanos.getAsLong() - attempt.endNanos > 0) {
+            end(attempt, new Impossible(Obstacle.UNAVAILABLE,
+                    "the conditions could not be brought up to date until the deadline"));
+        } else {
+            submit(new Attempt(attempt.caller, attempt.encoded.withConditions(conditions, findings.log()),
+                    attempt.endNanos, null));
+        }
+    }
+}

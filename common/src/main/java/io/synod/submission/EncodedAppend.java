@@ -1,0 +1,41 @@
+package io.synod.submission;
+
+import io.synod.client.ValueKey;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.role.Deterministic;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An append in the form in which the client takes it. The caller's thread encodes the append and computes its digest,
+ * so that the event loop does not have to.
+ *
+ * @param log the log that the append's positions belong to; {@link LogId#UNKNOWN} means the present log
+ */
+@Deterministic
+public record EncodedAppend(AtomicAppend append, LogId log, ValueKey key, Bytes bytes) {
+
+    /**
+     * The stand-in key of every append that has no idempotency key. It identifies nothing: such an append is known only
+     * by its number in its session. Users' keys are printable, so none of them equals this key.
+     */
+    private static final Bytes NO_KEY = Bytes.wrap(new byte[] {2});
+
+    /**
+     * Encodes an append.
+     *
+     * @param key the idempotency key; null if and only if {@link AtomicAppend#hasKey} is false
+     */
+    public static EncodedAppend of(AtomicAppend append, @Nullable Bytes key, LogId log) {
+        Bytes bytes = append.toBytes();
+        return new EncodedAppend(append, log, ValueKey.of(key != null ? key : NO_KEY, bytes), bytes);
+    }
+
+    /** Returns the append with other conditions. The key stays, since its digests do not cover them (rule T4). */
+    EncodedAppend withConditions(List<AtomicAppend.Condition> conditions, LogId ofLog) {
+        AtomicAppend renewed = append.withConditions(conditions);
+        return new EncodedAppend(renewed, ofLog, key, renewed.toBytes());
+    }
+}

@@ -1,0 +1,45 @@
+package io.synod.submission;
+
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.AtomicAppend;
+
+/**
+ * Something that the host of a {@link SubmissionMachine} must do: tell a caller a result, or ask a learner. The
+ * {@code caller} of an effect is the object that the host passed with the call.
+ */
+public sealed interface SubmissionEffect {
+
+    /**
+     * Consecutive values of one call have their outcomes.
+     *
+     * @param first the index of the first of these values in the submitted list, from 0
+     * @param outcome the outcome of the first value; {@link ValueOutcome#further} gives the outcomes of the others
+     */
+    record ValuesEnded(Object caller, int first, int count, ValueOutcome outcome) implements SubmissionEffect {}
+
+    /** An append has its final outcome. */
+    record AppendEnded(Object caller, AppendOutcome outcome) implements SubmissionEffect {}
+
+    /** A call of {@link SubmissionMachine#clear} has succeeded, so the caller may submit. */
+    record Cleared(Object caller) implements SubmissionEffect {}
+
+    /**
+     * A call of {@link SubmissionMachine#check} has ended, or a call of {@link SubmissionMachine#clear} has failed.
+     */
+    record Answered(Object caller, LearnerAnswer.Conclusive answer) implements SubmissionEffect {}
+
+    /** A question to a learner. The host must pass exactly one answer to {@link SubmissionMachine#onAnswer}. */
+    sealed interface Ask extends SubmissionEffect {
+
+        /** Returns the number that identifies the question. */
+        long number();
+
+        StreamCalls learner();
+    }
+
+    /** The host must call {@link StreamCalls#streamLevel}. */
+    record AskLevel(long number, StreamCalls learner) implements Ask {}
+
+    /** The host must call {@link StreamCalls#check}. */
+    record AskCheck(long number, StreamCalls learner, LogId log, AtomicAppend append) implements Ask {}
+}

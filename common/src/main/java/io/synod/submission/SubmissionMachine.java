@@ -1,0 +1,196 @@
+package io.synod.submission;
+
+import io.synod.client.Client;
+import io.synod.client.ClientOutput;
+import io.synod.client.ValueKey;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.role.Deterministic;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes all decisions between the callers of a client node and its {@link Client}: which calls share an outcome,
+ * whether streams may be used, which learner is asked, and whether a refused append is submitted again.
+ *
+ * <p>The machine's <em>host</em> is {@link Submissions} or the simulation. The host calls the machine on the thread
+ * that runs the client. It hands in the calls, the client's outputs and the learners' answers, and then carries out
+ * what {@link #nextEffect} returns. Each call has a {@code caller}, which is any object by which the host recognizes
+ * the call in the effects.
+ *
+ * <p>Values and appends reach the client in the order of the calls; only an append that is submitted again comes later.
+ * Labeled values and appends need a {@link #clearance}. If the present clearance does not cover them, the caller calls
+ * {@link #clear}, and submits nothing until that call has ended. So only that caller waits, and its order is kept.
+ */
+@Deterministic
+public final class SubmissionMachine {
+
+    private final Client client;
+    private final long deadlineNanos;
+    private final Supplier<LogId> presentLog;
+    private final ArrayDeque<SubmissionEffect> effects = new ArrayDeque<>();
+    private final OutstandingCalls calls;
+    private final LearnerQuestions questions;
+    private final AppendAttempts appends;
+    private Clearance clearance;
+    /** The time of the input that is being handled. */
+    private long inputNanos;
+
+    /**
+     * Creates the machine of a client. No other code may submit values to that client's first lane.
+     *
+     * @param deadlineNanos for how long the conditions of a refused append are brought up to date
+     * @param presentLog gives the log that the client's node is in
+     * @param learners gives the present learners. The machine only names them in its effects, and never calls them
+     * @param random chooses among the learners
+     */
+    public SubmissionMachine(Client client, long deadlineNanos, Supplier<LogId> presentLog,
+            Supplier<? extends List<? extends StreamCalls>> learners, RandomGenerator random) {
+        this(client, deadlineNanos, presentLog, learners, random, new SubmissionRules());
+    }
+
+    SubmissionMachine(Client client, long deadlineNanos, Supplier<LogId> presentLog,
+            Supplier<? extends List<? extends StreamCalls>> learners, RandomGenerator random, SubmissionRules rules) {
+        this.client = client;
+        this.deadlineNanos = deadlineNanos;
+        this.presentLog = presentLog;
+        this.clearance = new Clearance(rules);
+        this.calls = new OutstandingCalls(client, rules, this::onValuesEnded);
+        this.questions = new LearnerQuestions(learners, random, rules, effects::addLast);
+        this.appends = new AppendAttempts(calls, questions, rules, () -> inputNanos, effects::addLast);
+    }
+
+    /** Removes and returns the oldest effect that the host has not taken yet; null if there is none. */
+    public @Nullable SubmissionEffect nextEffect() {
+        return effects.pollFirst();
+    }
+
+    /**
+     * Submits values in their order. Each value gets one outcome, in a {@link SubmissionEffect.ValuesEnded}. Values
+     * without keys wait for {@link #flush}, and the client then takes all or none of them. But if a value is too large,
+     * that value is refused, and the other values are submitted one by one.
+     *
+     * <p>A value is not submitted while an earlier value with the same key has no outcome. It shares the earlier
+     * value's outcome if the two are equal, and is refused if they differ.
+     *
+     * @param values one or more values; neither the list nor the values may be changed afterwards
+     * @param keys the idempotency key of each value, null if none has one
+     */
+    public void submit(Object caller, List<Bytes> values, @Nullable List<ValueKey> keys, long nowNanos) {
+        inputNanos = nowNanos;
+        if (keys == null) {
+            calls.gather(caller, values);
+        } else {
+            calls.pass(caller, values, keys, nowNanos);
+        }
+    }
+
+    /** Passes the waiting values to the client. The host calls this method after the last call of each round. */
+    public void flush(long nowNanos) {
+        inputNanos = nowNanos;
+        calls.flush(nowNanos);
+    }
+
+    /** Submits an append that has been cleared. The append ends with one {@link SubmissionEffect.AppendEnded}. */
+    public void append(Object caller, EncodedAppend append, long nowNanos) {
+        inputNanos = nowNanos;
+        appends.submit(new AppendAttempts.Attempt(caller, append, nowNanos + deadlineNanos, null));
+    }
+
+    /** Returns what may be submitted without a call of {@link #clear}. */
+    public Clearance clearance() {
+        return clearance;
+    }
+
+    /**
+     * Makes sure that the cluster supports streams (rule T12), and that an append's positions are valid in the present
+     * log (rule T11). The learners are asked only what the present clearance does not cover. The call ends with
+     * {@link SubmissionEffect.Cleared}, or with a {@link SubmissionEffect.Answered} that says why it has failed.
+     *
+     * @param append the append that the caller wants to submit; null if the caller wants to submit labeled values
+     */
+    public void clear(Object caller, @Nullable EncodedAppend append, long nowNanos) {
+        inputNanos = nowNanos;
+        LogId present = presentLog.get();
+        clearance = clearance.withPresentLog(present);
+        if (clearance.hasStreams(present)) {
+            clearPositions(caller, append);
+        } else {
+            questions.confirmStreams(() -> {
+                clearance = clearance.withStreamsIn(present).withPresentLog(presentLog.get());
+                clearPositions(caller, append);
+            }, failure -> effects.addLast(new SubmissionEffect.Answered(caller, failure)));
+        }
+    }
+
+    private void clearPositions(Object caller, @Nullable EncodedAppend append) {
+        if (append == null || clearance.trustsPositions(append.log(), presentLog.get(), inputNanos)) {
+            effects.addLast(new SubmissionEffect.Cleared(caller));
+        } else {
+            questions.check(append.log(), append.append(),
+                    answer -> effects.addLast(answer instanceof LearnerAnswer.Found
+                            ? new SubmissionEffect.Cleared(caller)
+                            : new SubmissionEffect.Answered(caller, answer)));
+        }
+    }
+
+    /**
+     * Has a learner check an append's conditions and moves, and submits nothing. The call ends with one
+     * {@link SubmissionEffect.Answered}.
+     *
+     * @param log the log that the positions belong to; {@link LogId#UNKNOWN} means the present log
+     */
+    public void check(Object caller, LogId log, AtomicAppend append, long nowNanos) {
+        inputNanos = nowNanos;
+        questions.check(log, append, answer -> effects.addLast(new SubmissionEffect.Answered(caller, answer)));
+    }
+
+    /** Takes the answer to the {@link SubmissionEffect.Ask} with the given number. */
+    public void onAnswer(long number, LearnerAnswer answer, long nowNanos) {
+        inputNanos = nowNanos;
+        questions.onAnswer(number, answer);
+    }
+
+    /** Takes an output of the client. This method submits nothing, so the host may call it while a round ends. */
+    public void onOutput(ClientOutput output, long nowNanos) {
+        inputNanos = nowNanos;
+        switch (output) {
+            case ClientOutput.Decided decided -> calls.onOutcome(decided.firstSerial(), decided.count(),
+                    new ValueOutcome.Decided(client.logId(), decided.instance(), decided.firstIndex()));
+            case ClientOutput.Refused refused ->
+                    calls.onOutcome(refused.firstSerial(), refused.count(), new ValueOutcome.Refused(refused.reason()));
+            case ClientOutput.Unknown unknown -> calls.onOutcome(unknown.firstSerial(), unknown.count(),
+                    new ValueOutcome.Unknown(unknown.session(), unknown.firstNumber()));
+            case ClientOutput.SessionOpened unused -> clearance = clearance.withPresentLog(presentLog.get());
+            case ClientOutput.SessionLost unused -> {}
+        }
+    }
+
+    private void onValuesEnded(Object caller, int first, int count, ValueOutcome outcome) {
+        if (caller instanceof AppendAttempts.Attempt attempt) {
+            if (outcome instanceof ValueOutcome.Decided) {
+                clearance = clearance.withAppendDecidedAt(inputNanos);
+            }
+            appends.onOutcome(attempt, outcome);
+        } else {
+            effects.addLast(new SubmissionEffect.ValuesEnded(caller, first, count, outcome));
+        }
+    }
+
+    /**
+     * Ends every call, because the node has stopped or failed. The client of a failed node cannot report outcomes
+     * itself. The host must hand in nothing after this call.
+     */
+    public void onNodeEnded(String why) {
+        calls.endAll(new ValueOutcome.NodeFailed(why));
+        questions.failAll(new LearnerAnswer.Denied(AppendOutcome.Obstacle.UNAVAILABLE, notRunning(why)));
+    }
+
+    static String notRunning(String why) {
+        return "this client does not run: " + why;
+    }
+}

@@ -1,0 +1,85 @@
+package io.synod.submission;
+
+import io.synod.client.RefusalReason;
+import io.synod.client.ValueKey;
+import io.synod.protocol.Levels;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.AppendFindings;
+import io.synod.role.Deterministic;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The rules on which the outcomes of submitted values and appends depend. Each rule is a separate method, so that a
+ * test can override it and break the rule on purpose. The rules have no state, so any thread may apply them.
+ */
+@Deterministic
+class SubmissionRules {
+
+    /**
+     * After an append is decided, the client assumes for this long that the log's id has not changed. A restore from a
+     * backup changes the id, but takes longer than this.
+     */
+    static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /**
+     * Returns whether a key identifies its value, so that calls with this key may share an outcome. Appends without an
+     * idempotency key all have the same stand-in key, and must never share an outcome.
+     */
+    boolean identifies(ValueKey key) {
+        return !key.isStandIn();
+    }
+
+    /** Returns whether the second of two values with the same key repeats the first (rule T4). */
+    boolean repeats(ValueKey first, ValueKey second) {
+        return first.value().equals(second.value());
+    }
+
+    /**
+     * Returns whether an append with this outcome may be submitted again. After an unknown outcome the append could be
+     * delivered twice, and after any other refusal it could reach another log (rules T6, T11).
+     */
+    boolean mayRetry(ValueOutcome outcome) {
+        return outcome instanceof ValueOutcome.Refused refused && refused.reason() == RefusalReason.CONFLICT;
+    }
+
+    /** Returns whether a condition is false. Any other condition may be moved to the finding's position (rule T6). */
+    boolean hasChanged(AppendFindings.Finding finding) {
+        return finding.kind() == AppendFindings.Kind.CHANGED;
+    }
+
+    /** Returns whether a learner lacks the part of the log that it would need to judge a condition (rule T6). */
+    boolean isGone(AppendFindings.Finding finding) {
+        return finding.kind() == AppendFindings.Kind.GONE;
+    }
+
+    /**
+     * Returns whether an append must be submitted once more before its conflict is reported. Another copy of an append
+     * with an idempotency key may have succeeded, and so may have caused the conflict. Learners check the key before
+     * the conditions, and would then recognize the copy (rules T4, T7).
+     */
+    boolean confirmsConflict(boolean hasKey) {
+        return hasKey;
+    }
+
+    /** Returns whether a learner that reports this protocol level supports streams (rule T12). */
+    boolean hasStreams(int level) {
+        return level >= Levels.LINKS;
+    }
+
+    /**
+     * Returns whether the support for streams that learners confirmed in one log holds in the present log. A new log
+     * may have been restored from a backup that predates the upgrade to streams (rule T12).
+     */
+    boolean stillHasStreams(LogId confirmed, LogId present) {
+        return !present.isKnown() || present.equals(confirmed);
+    }
+
+    /**
+     * Returns whether positions of the log {@code named} may be used without asking a learner (rule T11). A restore may
+     * have replaced the log without an idle client hearing of it. So the client's log id is trusted only for a short
+     * time after an append was decided.
+     */
+    boolean trustsPositions(LogId named, LogId present, long sinceDecidedNanos) {
+        return named.equals(present) && sinceDecidedNanos < FRESH_NANOS;
+    }
+}

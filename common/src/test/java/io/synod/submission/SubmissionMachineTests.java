@@ -1,0 +1,411 @@
+package io.synod.submission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.client.Client;
+import io.synod.client.ClientOutput;
+import io.synod.client.ClientSettings;
+import io.synod.client.RefusalReason;
+import io.synod.client.ValueKey;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.Levels;
+import io.synod.protocol.LogId;
+import io.synod.protocol.Quorums;
+import io.synod.protocol.SessionId;
+import io.synod.protocol.stream.AppendFindings;
+import io.synod.protocol.stream.AppendFindings.Finding;
+import io.synod.protocol.stream.AppendFindings.Kind;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.AtomicAppend.Condition;
+import io.synod.protocol.stream.AtomicAppend.Move;
+import io.synod.protocol.stream.Labels;
+import io.synod.protocol.stream.Place;
+import io.synod.protocol.stream.StreamLimits;
+import io.synod.submission.AppendOutcome.Conflict;
+import io.synod.submission.AppendOutcome.Obstacle;
+import io.synod.submission.SubmissionEffect.Answered;
+import io.synod.submission.SubmissionEffect.AppendEnded;
+import io.synod.submission.SubmissionEffect.Ask;
+import io.synod.submission.SubmissionEffect.AskCheck;
+import io.synod.submission.SubmissionEffect.Cleared;
+import io.synod.submission.SubmissionEffect.ValuesEnded;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** The tests host the machine with a client and no thread, and give the client's outputs themselves. */
+class SubmissionMachineTests {
+
+    private static final LogId LOG = new LogId(7);
+    private static final long DEADLINE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final Place READ = new Place(3, 0);
+    private static final Place LATER = new Place(9, 1);
+    private static final Bytes KEY = Bytes.ofUtf8("k");
+    private static final ValueOutcome DECIDED = new ValueOutcome.Decided(LogId.UNKNOWN, 9, 1);
+    private static final ValueOutcome CONFLICT = new ValueOutcome.Refused(RefusalReason.CONFLICT);
+    private static final AppendOutcome HELD = new AppendOutcome.Submitted(DECIDED);
+    private static final AppendOutcome CHANGED =
+            new AppendOutcome.Conflicting(LOG, List.of(new Conflict(false, "s", READ, LATER)));
+
+    private static final class FakeLearner implements StreamCalls {
+        private int level = Levels.LINKS;
+        private boolean isSilent;
+        private Kind kind = Kind.UNCHANGED;
+        private Place consumer = Place.NOWHERE;
+        private int consumerCount;
+        private int levelsAsked;
+
+        @Override
+        public int streamLevel() throws IOException {
+            levelsAsked++;
+            requireAnswer();
+            return level;
+        }
+
+        @Override
+        public AppendFindings check(LogId log, AtomicAppend append) throws IOException, ImpossibleException {
+            requireAnswer();
+            if (log.isKnown() && !log.equals(LOG)) {
+                throw new ImpossibleException(Obstacle.OTHER_LOG, "of another log");
+            }
+            return new AppendFindings(LOG, List.of(new Finding(kind, LATER)), List.of(consumer), consumerCount);
+        }
+
+        private void requireAnswer() throws IOException {
+            if (isSilent) {
+                throw new IOException("no answer");
+            }
+        }
+    }
+
+    private final FakeLearner learner = new FakeLearner();
+    private final List<FakeLearner> learners = new ArrayList<>(List.of(learner));
+    private final Client client = new Client(
+            ClientSettings.of(new ClusterLayout(1, 1, 1, false), Quorums.majority(1)), new SplittableRandom(1));
+    private LogId presentLog = LOG;
+    private LogId logOfPositions = LOG;
+    private long nowNanos;
+    private SubmissionMachine machine = machine(new SubmissionRules());
+
+    private SubmissionMachine machine(SubmissionRules rules) {
+        return new SubmissionMachine(client, DEADLINE_NANOS, () -> presentLog, () -> learners, new SplittableRandom(2),
+                rules);
+    }
+
+    private List<SubmissionEffect> effects() {
+        return Stream.generate(machine::nextEffect).takeWhile(Objects::nonNull).map(Objects::requireNonNull).toList();
+    }
+
+    /** Has the learners answer all questions, and returns the other effects. */
+    private List<SubmissionEffect> effectsAfterAnswers() {
+        List<SubmissionEffect> others = new ArrayList<>();
+        for (SubmissionEffect effect = machine.nextEffect(); effect != null; effect = machine.nextEffect()) {
+            if (effect instanceof Ask ask) {
+                machine.onAnswer(ask.number(), LearnerAnswer.to(ask), nowNanos);
+            } else {
+                others.add(effect);
+            }
+        }
+        return others;
+    }
+
+    /** Returns how many values the client has taken, which is also the serial of the last one. */
+    private long taken() {
+        return client.view(nowNanos).counts().submitted();
+    }
+
+    private void give(long serial, ValueOutcome outcome) {
+        machine.onOutput(switch (outcome) {
+            case ValueOutcome.Decided at -> new ClientOutput.Decided(0, serial, 1, at.instance(), at.index(), 0);
+            case ValueOutcome.Refused refused -> new ClientOutput.Refused(0, serial, 1, refused.reason());
+            case ValueOutcome.Unknown in -> new ClientOutput.Unknown(0, serial, 1, in.session(), in.number());
+            case ValueOutcome.NodeFailed _ -> throw new AssertionError("a client has no such output");
+        }, nowNanos);
+    }
+
+    /** Returns an append with one condition and one move. */
+    private EncodedAppend append(@Nullable Bytes key) {
+        return EncodedAppend.of(AtomicAppend.of(key != null, List.of(new AtomicAppend.Value(Labels.NONE, KEY)),
+                List.of(new Move("c", Place.NOWHERE, READ)), List.of(new Condition("s", READ))), key, logOfPositions);
+    }
+
+    /** Clears and submits an append. It must make as many attempts as there are outcomes to give. */
+    private AppendOutcome submit(@Nullable Bytes key, ValueOutcome... outcomes) {
+        long serial = taken();
+        machine.clear("a", append(key), nowNanos);
+        List<SubmissionEffect> told = effectsAfterAnswers();
+        if (told.equals(List.of(new Cleared("a")))) {
+            machine.append("a", append(key), nowNanos);
+            told = effects();
+        }
+        for (ValueOutcome outcome : outcomes) {
+            assertThat(told).isEmpty();
+            assertThat(taken()).isEqualTo(++serial);
+            give(serial, outcome);
+            told = effectsAfterAnswers();
+        }
+        assertThat(taken()).isEqualTo(serial);
+        assertThat(told).hasSize(1);
+        return told.getFirst() instanceof Answered(_, LearnerAnswer.Denied denied) ? denied.outcome()
+                : ((AppendEnded) told.getFirst()).outcome();
+    }
+
+    private void submitWithKey(String caller, String value) {
+        machine.submit(caller, List.of(Bytes.ofUtf8(value)), List.of(ValueKey.of(KEY, Bytes.ofUtf8(value))), nowNanos);
+    }
+
+    @Test
+    void valuesAndAppendsReachTheClientInTheOrderOfTheCalls() {
+        machine.submit("a", List.of(KEY, KEY), null, nowNanos);
+        machine.append("b", append(null), nowNanos);
+        machine.submit("c", List.of(KEY), null, nowNanos);
+        machine.flush(nowNanos);
+        give(3, DECIDED);
+        machine.onOutput(new ClientOutput.Decided(0, 1, 2, 9, 1, 0), nowNanos);
+        give(4, DECIDED);
+        assertThat(effects()).containsExactly(new AppendEnded("b", HELD), new ValuesEnded("a", 0, 2, DECIDED),
+                new ValuesEnded("c", 0, 1, DECIDED));
+    }
+
+    @Test
+    void aRepeatOfAValueUnderWayGetsTheOutcomeOfTheFirst() {
+        submitWithKey("a", "same");
+        submitWithKey("b", "same");
+        assertThat(effects()).isEmpty();
+        assertThat(taken()).isOne();
+        give(1, DECIDED);
+        assertThat(effects()).containsExactly(new ValuesEnded("a", 0, 1, DECIDED), new ValuesEnded("b", 0, 1, DECIDED));
+    }
+
+    @Test
+    void anotherValueUnderTheKeyIsRefusedAtOnce() {
+        submitWithKey("a", "one");
+        submitWithKey("b", "another");
+        assertThat(effects()).containsExactly(
+                new ValuesEnded("b", 0, 1, new ValueOutcome.Refused(RefusalReason.KEY_OF_ANOTHER_VALUE)));
+    }
+
+    @Test
+    void afterTheOutcomeTheKeyIsSubmittedAnew() {
+        submitWithKey("a", "same");
+        give(1, DECIDED);
+        submitWithKey("b", "same");
+        give(1, DECIDED);
+        assertThat(effects()).containsExactly(new ValuesEnded("a", 0, 1, DECIDED));
+        assertThat(taken()).isEqualTo(2);
+    }
+
+    private List<SubmissionEffect> decideTheFirstOfTwoAppendsWithoutAKey() {
+        long first = taken() + 1;
+        machine.append("a", append(null), nowNanos);
+        machine.append("b", append(null), nowNanos);
+        give(first, DECIDED);
+        return effects();
+    }
+
+    @Test
+    void appendsWithoutAKeyShareNoOutcomeUnlessTheRuleIsBroken() {
+        assertThat(decideTheFirstOfTwoAppendsWithoutAKey()).containsExactly(new AppendEnded("a", HELD));
+        machine = machine(new SubmissionRules() {
+            @Override
+            boolean identifies(ValueKey key) {
+                return true;
+            }
+        });
+        assertThat(decideTheFirstOfTwoAppendsWithoutAKey()).contains(new AppendEnded("b", HELD));
+    }
+
+    @Test
+    void theEndOfTheNodeEndsEveryCall() {
+        machine.append("refused", append(null), nowNanos);
+        give(1, CONFLICT);
+        machine.append("sent", append(null), nowNanos);
+        machine.submit("gathered", List.of(KEY), null, nowNanos);
+        machine.clear("clearing", null, nowNanos);
+        assertThat(effects()).hasSize(2).hasOnlyElementsOfType(Ask.class);
+        machine.onNodeEnded("why");
+        ValueOutcome failed = new ValueOutcome.NodeFailed("why");
+        LearnerAnswer.Denied denied = new LearnerAnswer.Denied(Obstacle.UNAVAILABLE, "this client does not run: why");
+        assertThat(effects()).containsExactly(new AppendEnded("sent", new AppendOutcome.Submitted(failed)),
+                new ValuesEnded("gathered", 0, 1, failed), new AppendEnded("refused", denied.outcome()),
+                new Answered("clearing", denied));
+    }
+
+    @Test
+    void onlySoManyRefusedAppendsWaitForALearner() {
+        int fitting = (64 << 20) / ((16 << 10) + append(null).append().values().getFirst().length());
+        for (int i = 1; i <= fitting + 1; i++) {
+            machine.append(i, append(null), nowNanos);
+            give(i, CONFLICT);
+        }
+        learner.kind = Kind.CHANGED;
+        List<SubmissionEffect> told = effectsAfterAnswers();
+        assertThat(told.getFirst()).isEqualTo(new AppendEnded(fitting + 1, new AppendOutcome.Impossible(
+                Obstacle.UNAVAILABLE, "the append was refused, and too many others wait for a learner to say why")));
+        assertThat(told.getLast()).isEqualTo(new AppendEnded(fitting, CHANGED));
+        assertThat(submit(null, CONFLICT)).isEqualTo(CHANGED);
+    }
+
+    @Test
+    void anAnswerThatDoesNotFitTheQuestionCountsAsNone() {
+        machine.check("a", LOG, append(null).append().withConditions(List.of()), nowNanos);
+        assertThat(effectsAfterAnswers()).containsExactly(new Answered("a", new LearnerAnswer.Denied(
+                Obstacle.UNAVAILABLE, "no learner answers about streams and consumers (" + learner
+                        + ": its answer does not fit the question)")));
+    }
+
+    @Test
+    void t11PositionsAreTrustedOnlyInThePresentLogAndSoonAfterADecidedAppend() {
+        assertThat(submit(null, DECIDED)).isEqualTo(HELD);
+        assertThat(machine.clearance().covers(LOG, LOG, SubmissionRules.FRESH_NANOS - 1)).isTrue();
+        assertThat(machine.clearance().covers(LOG, LOG, SubmissionRules.FRESH_NANOS)).isFalse();
+        assertThat(machine.clearance().covers(new LogId(8), LOG, 0)).isFalse();
+        assertThat(machine.clearance().covers(LogId.UNKNOWN, LOG, SubmissionRules.FRESH_NANOS)).isTrue();
+    }
+
+    @Test
+    void t12AConfirmationFromBeforeTheLogWasKnownHoldsOnlyForTheFirstLog() {
+        presentLog = LogId.UNKNOWN;
+        assertThat(submit(null, DECIDED)).isEqualTo(HELD);
+        presentLog = LOG;
+        machine.onOutput(new ClientOutput.SessionOpened(0, new SessionId(1, 0)), nowNanos);
+        presentLog = new LogId(8);
+        learner.level = Levels.OLDEST;
+        isImpossible(submit(null), Obstacle.NOT_UPGRADED, "synod upgrade");
+    }
+
+    private static void isImpossible(AppendOutcome outcome, Obstacle obstacle, String message) {
+        assertThat(outcome).isInstanceOfSatisfying(AppendOutcome.Impossible.class, impossible -> {
+            assertThat(impossible.obstacle()).isEqualTo(obstacle);
+            assertThat(impossible.message()).contains(message);
+        });
+    }
+
+    @Test
+    void appendsThatHoldAskLearnersOnlyOnce() {
+        assertThat(List.of(submit(null, DECIDED), submit(null, DECIDED))).containsOnly(HELD);
+        assertThat(learner.levelsAsked).isOne();
+    }
+
+    @Test
+    void anUnknownOutcomeIsNotTriedAgain() {
+        ValueOutcome unknown = new ValueOutcome.Unknown(new SessionId(1, 0), 1);
+        assertThat(submit(null, unknown)).isEqualTo(new AppendOutcome.Submitted(unknown));
+    }
+
+    @Test
+    void t6AConditionThatIsTooOldIsBroughtUpToDateUnderTheSameKey() {
+        AtomicAppend question = append(KEY).append().withoutValues();
+        machine.append("a", append(KEY), nowNanos);
+        give(1, CONFLICT);
+        assertThat(effectsAfterAnswers()).isEmpty();
+        give(2, CONFLICT);
+        AskCheck second = new AskCheck(2, learner, LOG, question.withConditions(List.of(new Condition("s", LATER))));
+        assertThat(effects()).containsExactly(second);
+        machine.onAnswer(2, LearnerAnswer.to(second), nowNanos);
+        machine.append("repeat", append(KEY), nowNanos);
+        give(3, DECIDED);
+        assertThat(effects()).containsExactly(new AppendEnded("a", HELD), new AppendEnded("repeat", HELD));
+        List<Condition> later = second.append().conditions();
+        assertThat(append(KEY).withConditions(later, LOG))
+                .isEqualTo(EncodedAppend.of(append(KEY).append().withConditions(later), KEY, LOG));
+    }
+
+    @Test
+    void t6AConflictListsEachFailedConditionAndMove() {
+        learner.kind = Kind.CHANGED;
+        learner.consumer = LATER;
+        assertThat(submit(null, CONFLICT)).isEqualTo(new AppendOutcome.Conflicting(LOG,
+                List.of(new Conflict(false, "s", READ, LATER), new Conflict(true, "c", Place.NOWHERE, LATER))));
+    }
+
+    /** Two copies under one key are both too old; the other is brought up to date first, and its values are what the learner finds. */
+    @Test
+    void t4AStreamThatAnotherCopyUnderTheKeyHasChangedIsNoConflict() {
+        learner.kind = Kind.CHANGED;
+        assertThat(submit(KEY, CONFLICT, DECIDED)).isEqualTo(HELD);
+    }
+
+    @Test
+    void t7AConflictUnderAKeyIsToldOnceTheKeyWasFreeAfterTheChange() {
+        learner.kind = Kind.CHANGED;
+        assertThat(submit(KEY, CONFLICT, CONFLICT)).isEqualTo(CHANGED);
+    }
+
+    @Test
+    void t6APositionIsGoneOnlyIfNoLearnerThatAnswersHasIt() {
+        learner.kind = Kind.GONE;
+        FakeLearner other = new FakeLearner();
+        learners.add(other);
+        assertThat(submit(null, CONFLICT, DECIDED)).isEqualTo(HELD);
+        other.isSilent = true;
+        isImpossible(submit(null, CONFLICT), Obstacle.GONE, "retained only from 9:1");
+    }
+
+    @Test
+    void t6TheDeadlineEndsTheAttempts() {
+        machine.append("a", append(null), nowNanos);
+        nowNanos = DEADLINE_NANOS;
+        give(1, CONFLICT);
+        assertThat(effectsAfterAnswers()).isEmpty();
+        nowNanos++;
+        give(2, CONFLICT);
+        assertThat(effectsAfterAnswers()).containsExactly(new AppendEnded("a", new AppendOutcome.Impossible(
+                Obstacle.UNAVAILABLE, "the conditions could not be brought up to date until the deadline")));
+    }
+
+    @Test
+    void aRefusalThatNoLearnerExplainsIsNoConflict() {
+        assertThat(submit(null, DECIDED)).isEqualTo(HELD);
+        learner.isSilent = true;
+        isImpossible(submit(null, CONFLICT), Obstacle.UNAVAILABLE, "no answer");
+    }
+
+    @Test
+    void t8OneConsumerTooManyIsNamedAsSuch() {
+        learner.consumerCount = StreamLimits.CONSUMERS_MAX;
+        isImpossible(submit(null, CONFLICT), Obstacle.TOO_MANY_CONSUMERS, "may have 4096");
+    }
+
+    @Test
+    void t11PositionsOfAnotherLogAreRefusedBeforeAnythingIsSubmitted() {
+        logOfPositions = new LogId(8);
+        isImpossible(submit(null), Obstacle.OTHER_LOG, "of another log");
+    }
+
+    @Test
+    void t12NothingIsSubmittedUntilTheLogAndAllLearnersThatAnswerHaveStreams() {
+        learner.isSilent = true;
+        isImpossible(submit(null), Obstacle.UNAVAILABLE, "no answer");
+        learner.isSilent = false;
+        learners.addFirst(new FakeLearner());
+        for (int level : new int[] {0, Levels.OLDEST}) {
+            learner.level = level;
+            isImpossible(submit(null), Obstacle.NOT_UPGRADED, "synod upgrade");
+        }
+        learner.level = Levels.LINKS;
+        assertThat(submit(null, DECIDED)).isEqualTo(HELD);
+    }
+
+    /** Its learners would deliver the bytes of an append as a value. */
+    @Test
+    void t12ALogThatWasRestoredFromBeforeTheUpgradeHasNoStreams() {
+        assertThat(submit(null, DECIDED)).isEqualTo(HELD);
+        presentLog = new LogId(8);
+        learner.level = Levels.OLDEST;
+        isImpossible(submit(null), Obstacle.NOT_UPGRADED, "synod upgrade");
+    }
+
+    @Test
+    void t11AnAppendThatWasNotSentIsNotTriedAgainInWhatMayBeAnotherLog() {
+        ValueOutcome unsent = new ValueOutcome.Refused(RefusalReason.NOT_SENT);
+        assertThat(submit(null, unsent)).isEqualTo(new AppendOutcome.Submitted(unsent));
+    }
+}
