@@ -14,12 +14,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of one backup, which are a learner's data directory with a note in it.
+ * The files of one backup: a learner's data directory and a note.
  *
- * @param path where they are
- * @param note what they should be
+ * @param path the directory of the files
+ * @param note describes the files that the directory should have
  */
-public record Backup(Path path, BackupNote note) {
+record Backup(Path path, BackupNote note) {
 
     /** The folders that a learner's copy has. */
     static final List<String> FOLDERS = List.of("store", "checkpoints");
@@ -40,7 +40,7 @@ public record Backup(Path path, BackupNote note) {
         }
     }
 
-    /** As {@link #read}; null if the note is missing or damaged. */
+    /** Reads the note as {@link #read} does, but returns null if the note is missing or damaged. */
     static @Nullable Backup readIfSound(Path path) throws IOException {
         try {
             return hasNote(path) ? new Backup(path, note(path)) : null;
@@ -58,12 +58,12 @@ public record Backup(Path path, BackupNote note) {
     }
 
     /** Returns whether the note lists the files with their checksums. */
-    public boolean hasChecksums() {
+    boolean hasChecksums() {
         return !note.files().isEmpty();
     }
 
-    /** Reads every file that the note lists, and returns a sentence for each that is not as listed. */
-    public List<String> faults() {
+    /** Reads every file that the note lists, and returns a sentence for each file that differs from the list. */
+    List<String> faults() {
         List<String> faults = new ArrayList<>();
         new TreeMap<>(note.files()).forEach((file, sum) -> {
             String difference = sum.difference(path.resolve(file));
@@ -74,8 +74,8 @@ public record Backup(Path path, BackupNote note) {
         return faults;
     }
 
-    /** Returns the files of the backup by their paths, with their checksums: as the note lists them, or else as they are. */
-    public Map<String, FileSum> files() throws IOException {
+    /** Returns the checksum of each file by its path. If the note lists no checksums, they are computed. */
+    Map<String, FileSum> files() throws IOException {
         Map<String, FileSum> files = new TreeMap<>(note.files());
         for (String file : hasChecksums() ? List.<String>of() : present()) {
             if (belongs(file)) {
@@ -86,11 +86,11 @@ public record Backup(Path path, BackupNote note) {
     }
 
     /** Returns the files that somebody else has put here, which a restore leaves out. */
-    public List<String> foreignFiles() throws IOException {
+    List<String> foreignFiles() throws IOException {
         return present().stream().filter(file -> !belongs(file)).toList();
     }
 
-    /** Returns the files that are there and belong to the backup. */
+    /** Returns the existing files that belong to the backup. */
     List<String> ownFiles() throws IOException {
         return present().stream().filter(this::belongs).toList();
     }
@@ -100,14 +100,14 @@ public record Backup(Path path, BackupNote note) {
                 : FOLDERS.stream().anyMatch(folder -> file.startsWith(folder + "/"));
     }
 
-    /** Returns the files that are there, but for the note. */
+    /** Returns all existing files except the note. */
     List<String> present() throws IOException {
         Path real = path.toRealPath();
         return Disk.tree(real).stream().filter(file -> !Files.isDirectory(file))
                 .map(file -> real.relativize(file).toString()).filter(file -> !file.equals(BackupNote.FILE)).toList();
     }
 
-    /** Returns whether a later backup is of the same store, and not of another learner or of one that was emptied since. */
+    /** Returns whether a later backup comes from the same store. A learner that was emptied has another store. */
     boolean isOfSameStoreAs(BackupNote later) {
         FileSum identity = later.files().get(IDENTITY);
         return identity != null && (hasChecksums() ? identity.equals(note.files().get(IDENTITY))
@@ -129,16 +129,16 @@ public record Backup(Path path, BackupNote note) {
     }
 
     /**
-     * Copies those of the backup's files that are there to where a learner is to start on them.
+     * Copies the backup's existing files into the data directory of a learner.
      *
      * @return the copy, which has not been checked
      */
-    public Backup copyTo(Path target) throws IOException {
+    Backup copyTo(Path target) throws IOException {
         for (String file : hasChecksums() ? note.files().keySet() : present()) {
             if (belongs(file) && Files.isRegularFile(path.resolve(file))) {
                 Path to = target.resolve(file);
                 Files.createDirectories(to.getParent());
-                // A stream, since a copy of the file would take over the rights of a backup that was made read-only.
+                // Copying through a stream keeps the permissions of a read-only backup away from the new file.
                 try (var in = Files.newInputStream(path.resolve(file))) {
                     Files.copy(in, to);
                 }

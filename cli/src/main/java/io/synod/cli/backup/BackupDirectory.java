@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory that {@code synod backup} is given. Wherever a backup is killed or loses power, the former one or the new one is there
- * whole. Other files in the directory are left alone.
+ * The directory that {@code synod backup} is given. If a backup is killed or loses power, the former backup or the new
+ * backup is there whole. Other files in the directory are left alone.
  *
  * <pre>
  *   backup.lock          locked by the command that writes or reads here
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *   kept-LOG-INSTANCE/   a former one that held what its successor lacks; a directory like this one, which nothing deletes
  * </pre>
  */
-public final class BackupDirectory {
+final class BackupDirectory {
 
     private static final String LEARNER = "learner";
 
@@ -36,8 +36,8 @@ public final class BackupDirectory {
     private final Path gathered;
     private final Path former;
 
-    /** @param say is told what the operator should know besides the result */
-    public BackupDirectory(Path path, Disk disk, Consumer<String> say) {
+    /** @param say receives the remarks that the operator should see besides the result */
+    BackupDirectory(Path path, Disk disk, Consumer<String> say) {
         this.path = path;
         this.disk = disk;
         this.say = say;
@@ -46,13 +46,13 @@ public final class BackupDirectory {
         former = path.resolve(LEARNER + ".old");
     }
 
-    /** Keeps backups out while the directory is read. */
-    public CommandLock lockToRead() throws IOException {
+    /** Takes a lock that keeps other commands from writing a backup while this command reads the directory. */
+    CommandLock lockToRead() throws IOException {
         return CommandLock.toRead(lockFile(), say);
     }
 
-    /** Makes the directory, and keeps all other commands out. */
-    public CommandLock lockToWrite() throws IOException {
+    /** Creates the directory, and takes a lock that keeps all other commands out. */
+    CommandLock lockToWrite() throws IOException {
         if (Files.exists(path) && !Files.isDirectory(path)) {
             throw new CommandFailure(ExitStatus.USAGE, path + " is no directory");
         }
@@ -69,7 +69,7 @@ public final class BackupDirectory {
      *
      * @throws CommandFailure if there is none, or its note is damaged
      */
-    public Backup read() throws IOException {
+    Backup read() throws IOException {
         Path current = current();
         if (!Backup.hasNote(current)) {
             throw new CommandFailure(ExitStatus.USAGE, "there is no backup in " + path + ": "
@@ -89,11 +89,11 @@ public final class BackupDirectory {
     }
 
     /**
-     * Makes the directory ready for the next backup, whatever the last one has left.
+     * Prepares the directory for the next backup, and cleans up after an interrupted backup.
      *
-     * @throws CommandFailure if something else stands under a name that a backup needs
+     * @throws CommandFailure if a foreign file has a name that a backup needs
      */
-    public void prepare() throws IOException {
+    void prepare() throws IOException {
         for (Path own : List.of(learner, gathered, former)) {
             if (exists(own) && !isOfBackup(own)) {
                 throw new CommandFailure(ExitStatus.USAGE,
@@ -117,11 +117,11 @@ public final class BackupDirectory {
     }
 
     /**
-     * Returns what would be lost if a new backup took the place of the one that is here.
+     * Returns what would be lost if a new backup replaced the present backup.
      *
-     * @param next if it lists no files, they must have been gathered
+     * @param next the new backup's note; if the note lists no files, the files must already have been gathered
      */
-    public Replacement replacementBy(BackupNote next) throws IOException {
+    Replacement replacementBy(BackupNote next) throws IOException {
         Backup present = Backup.readIfSound(learner);
         boolean repeated =
                 present != null && next.files().isEmpty() && present.isRepeatedBy(new Backup(gathered, next));
@@ -132,34 +132,36 @@ public final class BackupDirectory {
         return Disk.tree(directory).stream().anyMatch(file -> !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS));
     }
 
-    /** Returns the id of the learner that the backup here is of; null if there is no sound backup. */
-    public @Nullable Integer formerLearner() throws IOException {
+    /** Returns the id of the learner from which the present backup came; null if there is no sound backup. */
+    @Nullable
+    Integer formerLearner() throws IOException {
         Backup present = Backup.readIfSound(learner);
         return present == null ? null : present.note().learner();
     }
 
-    /** Where the files of the backup that is here are. */
-    public Path learner() {
+    /** Returns the directory of the present backup's files. */
+    Path learner() {
         return learner;
     }
 
     /** Returns an empty directory in which the files of the next backup are gathered. */
-    public Path beginGathering() throws IOException {
+    Path beginGathering() throws IOException {
         dropGathered();
         return Files.createDirectory(gathered);
     }
 
-    /** Deletes what was gathered for a backup that will not be. */
-    public void dropGathered() throws IOException {
+    /** Deletes the files that were gathered for an abandoned backup. */
+    void dropGathered() throws IOException {
         delete(gathered);
     }
 
     /**
-     * Puts what was gathered in the place of the former backup, of which nothing goes before the new one is durable.
+     * Replaces the former backup with the gathered files. No file of the former backup is deleted before the new backup
+     * is durable.
      *
      * @param keepFormer whether the former backup stays under another name
      */
-    public void replace(BackupNote note, boolean keepFormer) throws IOException {
+    void replace(BackupNote note, boolean keepFormer) throws IOException {
         disk.syncTree(gathered);
         Path noteFile = Files.writeString(gathered.resolve(BackupNote.FILE), note.text());
         disk.sync(noteFile);
@@ -175,7 +177,7 @@ public final class BackupDirectory {
         delete(former);
     }
 
-    /** Earlier builds replaced any backup and synced nothing, so what one of them left may be the only good copy. */
+    /** Earlier builds replaced any backup and synced nothing, so their leftover may be the only good copy. */
     private void clearLeftover(BackupNote next) throws IOException {
         // A deletion takes the note first, and begins only when the successor is in place.
         boolean halfDeleted = !Backup.hasNote(former) && Backup.readIfSound(learner) != null;
@@ -196,7 +198,7 @@ public final class BackupDirectory {
         say.accept("the former backup stays in " + kept + " until you delete it");
     }
 
-    /** The note goes first, so that nobody takes what is left after a kill for a backup. */
+    /** Deletes the note first, so that the remaining files do not pass for a backup if the command is killed. */
     private void delete(Path directory) throws IOException {
         if (!Files.isSymbolicLink(directory)) {
             disk.delete(directory.resolve(BackupNote.FILE));

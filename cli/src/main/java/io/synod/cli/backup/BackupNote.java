@@ -12,20 +12,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a backup says of itself in {@code backup.properties}. The first line of that file is {@code format=2}, and its last line is a
- * checksum of the others. The notes of earlier builds, and of what a learner sets aside, have neither, and list no files.
+ * The description of a backup in {@code backup.properties}. The first line of that file is {@code format=2}, and its
+ * last line is a checksum of the other lines. A note has neither line, and lists no files, if an earlier build wrote it
+ * or if it describes a store that a learner has set aside.
  *
  * @param cluster the cluster's name
  * @param learner the id of the learner
- * @param continues what a log takes over that begins from the backup: the last instance is certainly there
+ * @param continues the part of the log that a restore takes over; the backup certainly has its last instance
  * @param first the first instance; 0 if it is not known
- * @param files each file by its path below the learner's directory; empty if they are not listed
- * @param shape what the cluster consisted of; null if that is not known
+ * @param files each file by its path below the learner's directory; empty if the files are not listed
+ * @param shape the cluster's members and quorums; null if they are not known
  */
-public record BackupNote(String cluster, int learner, Continuation continues, long first, Map<String, FileSum> files,
+record BackupNote(String cluster, int learner, Continuation continues, long first, Map<String, FileSum> files,
         @Nullable Shape shape) {
 
-    /** What the note's file is called. */
+    /** The name of the note's file. */
     static final String FILE = "backup.properties";
 
     private static final String FORMAT = "2";
@@ -33,13 +34,13 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
     private static final String CHECKSUM = "checksum=";
 
     /** Refuses the path of a file that would lie outside the backup. */
-    public BackupNote {
+    BackupNote {
         files = Map.copyOf(files);
         files.keySet().forEach(BackupNote::requireInside);
     }
 
-    /** Makes a note that does not say what the cluster consisted of. */
-    public BackupNote(String cluster, int learner, Continuation continues, long first, Map<String, FileSum> files) {
+    /** Makes a note without the cluster's shape. */
+    BackupNote(String cluster, int learner, Continuation continues, long first, Map<String, FileSum> files) {
         this(cluster, learner, continues, first, files, null);
     }
 
@@ -51,19 +52,19 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
     }
 
     /**
-     * Returns what a log takes over that begins from a backup.
+     * Returns the part of the log that a restore of the backup takes over.
      *
-     * @param continues null where a build made the backup that knew of the log alone
-     * @throws IllegalArgumentException if one is wrong
+     * @param continues null if the build that made the backup recorded only the log
+     * @throws IllegalArgumentException if an argument is malformed
      */
     static Continuation continuation(@Nullable String continues, String log, String instance) {
         return Continuation.parse(continues == null ? log + ":" + instance : continues);
     }
 
     /**
-     * Reads what {@link #text} or an earlier build wrote.
+     * Parses a note that {@link #text} or an earlier build wrote.
      *
-     * @throws IllegalArgumentException if it is damaged, or of a later format
+     * @throws IllegalArgumentException if the note is damaged, or has a later format
      */
     static BackupNote parse(String text) throws IOException {
         Properties properties = new Properties();
@@ -120,33 +121,36 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
         return withChecksum(lines + "continues=" + continues + "\n");
     }
 
-    /** Returns the same note with what was found out about the first instance. */
-    public BackupNote beginningAt(long instance) {
+    /** Returns a copy of this note with another first instance. */
+    BackupNote beginningAt(long instance) {
         return new BackupNote(cluster, learner, continues, instance, files, shape);
     }
 
-    /** Returns the same note with what the cluster consists of. */
-    public BackupNote shaped(@Nullable Shape newShape) {
+    /** Returns a copy of this note with another shape of the cluster. */
+    BackupNote shaped(@Nullable Shape newShape) {
         return new BackupNote(cluster, learner, continues, first, files, newShape);
     }
 
-    /** Returns the same note for files that nobody has read, whose checksums would vouch for bytes that may be damaged. */
-    public BackupNote withoutFiles() {
+    /** Returns a copy without the list of files. Checksums of unchecked files would vouch for damaged bytes. */
+    BackupNote withoutFiles() {
         return new BackupNote(cluster, learner, continues, first, Map.of(), shape);
     }
 
-    /** Returns whether this backup goes as far as another: in the same log, or in one that took all of the other's over. */
+    /**
+     * Returns whether this backup has the last instance of another backup, in the same log or in a log that continues
+     * it.
+     */
     boolean reachesEndOf(BackupNote other) {
         return continues.lastOf(other.continues.log()) >= other.continues.instance();
     }
 
-    /** Returns whether this backup lacks the first instances of another, or may where the other does not say which is its first. */
+    /** Returns whether this backup may lack the first instances of another backup. */
     boolean beginsAfter(BackupNote other) {
         return first > Math.max(1, other.first);
     }
 
-    /** Says for people what the backup holds. */
-    public String extent() {
+    /** Describes the backup's instances in words for the operator. */
+    String extent() {
         return "log " + continues.log() + (first > 1 ? " from instance " + first : "") + " up to instance "
                 + continues.instance();
     }

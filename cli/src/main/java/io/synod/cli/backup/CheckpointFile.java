@@ -8,17 +8,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An application's checkpoint in a backup, as far as the name of its file tells.
+ * An application's checkpoint in a backup, as the name of its file describes it.
  *
- * @param path below the learner's directory
- * @param instance in twenty digits, so that texts are in the order of their numbers
+ * @param path the file's path below the learner's directory
+ * @param instance the instance in twenty digits, so that the texts sort as their numbers do
  * @param name the checkpoint's name as the path spells it; empty for none
  */
 record CheckpointFile(String path, String instance, String name) {
 
     private static final Pattern PATH = Pattern.compile("checkpoints/(\\d{20})-?([^/]*)\\.checkpoint");
 
-    /** Returns the checkpoints among the former paths for which the next paths have none of the same name at that instance or later. */
+    /**
+     * Returns the former checkpoints that have no successor. A successor is among the next paths, and has the same name
+     * and the same or a later instance.
+     */
     static List<String> notSuperseded(Collection<String> former, Collection<String> next) {
         List<CheckpointFile> successors = among(next);
         return among(former).stream().filter(file -> successors.stream().noneMatch(file::isSupersededBy))

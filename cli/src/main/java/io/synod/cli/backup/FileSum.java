@@ -11,14 +11,14 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * Stands for the content of a file.
+ * The length and the checksum of a file.
  *
- * @param bytes its length
- * @param sha256 in hexadecimal digits
+ * @param bytes the file's length
+ * @param sha256 the SHA-256 of the file's content, in hexadecimal digits
  */
-public record FileSum(long bytes, String sha256) {
+record FileSum(long bytes, String sha256) {
 
-    /** Reads a whole file. */
+    /** Reads a whole file, and returns its length and checksum. */
     static FileSum of(Path file) throws IOException {
         MessageDigest digest = digest();
         try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
@@ -39,7 +39,7 @@ public record FileSum(long bytes, String sha256) {
         }
     }
 
-    /** Returns how a file differs from this, as words that follow its name; empty if it does not. */
+    /** Describes how a file differs from this sum, in words that follow the file's name; empty if the file matches. */
     String difference(Path file) {
         try {
             if (!Files.isRegularFile(file)) {

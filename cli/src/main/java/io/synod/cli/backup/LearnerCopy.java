@@ -15,12 +15,15 @@ import java.util.TreeMap;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 
-/** The copy that a learner takes for one backup, and whose files it gives over HTTP. Its name keeps it apart from other backups' copies. */
-public final class LearnerCopy implements AutoCloseable {
+/**
+ * The copy of its store that a learner makes for one backup, and whose files the learner serves over HTTP. Each copy
+ * has a name of its own, so that several backups can run at once.
+ */
+final class LearnerCopy implements AutoCloseable {
 
     private static final String ENDPOINT = "/actuator/backup";
     private static final Duration ANSWER_MAX = Duration.ofMinutes(1);
-    /** The learner reads all that it holds before it lists the files. */
+    /** This limit is long because the learner reads its whole store before it lists the files. */
     private static final Duration COPY_MAX = Duration.ofHours(1);
     private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
     private static final List<Integer> REFUSED = List.of(401, 403, 409);
@@ -31,18 +34,18 @@ public final class LearnerCopy implements AutoCloseable {
     private long travelled;
 
     /** @param rest calls the learner */
-    public LearnerCopy(Rest rest) {
+    LearnerCopy(Rest rest) {
         this.rest = rest;
     }
 
     /**
-     * Has the learner take the copy.
+     * Asks the learner to make the copy.
      *
-     * @return what the learner says of it; the checksums are empty where an earlier build gives none
+     * @return the learner's description of the copy; an earlier build leaves the checksums empty
      */
-    public BackupNote take() {
+    BackupNote take() {
         try {
-            // A learner that is halted shows by this call, long before the next one would end.
+            // This short call notices a halted learner long before the next call would time out.
             rest.get("/actuator/health/liveness", ANSWER_MAX);
             asked = true;
             Rest.Answer answer = rest.post(ENDPOINT, "{\"copy\":\"" + name + "\"}", COPY_MAX);
@@ -75,20 +78,20 @@ public final class LearnerCopy implements AutoCloseable {
         }
     }
 
-    /** Returns whether the learner has read its copy and vouches for each file, as earlier builds do not. */
-    public static boolean isChecked(BackupNote offered) {
+    /** Returns whether the learner has read its copy and has given a checksum for each file. Earlier builds do not. */
+    static boolean isChecked(BackupNote offered) {
         return offered.files().values().stream().noneMatch(sum -> sum.sha256().isEmpty());
     }
 
     /**
-     * Puts all files together. Only those come from the learner of which the former backup lacks the very same bytes.
+     * Gathers all files of the copy. A file is downloaded only if the former backup has no identical file.
      *
-     * @param offered what {@link #take} has returned
-     * @param former where the former backup's files are, if there are any
+     * @param offered the result of {@link #take}
+     * @param former the directory of the former backup's files, which need not exist
      * @param target an empty directory
      * @return the backup in {@code target}, whose note is not written yet
      */
-    public Backup gather(BackupNote offered, Path former, Path target) throws IOException {
+    Backup gather(BackupNote offered, Path former, Path target) throws IOException {
         Map<String, FileSum> files = new TreeMap<>();
         for (Map.Entry<String, FileSum> file : new TreeMap<>(offered.files()).entrySet()) {
             Path to = target.resolve(file.getKey());
@@ -143,12 +146,12 @@ public final class LearnerCopy implements AutoCloseable {
         return came;
     }
 
-    /** How many bytes have come from the learner. */
-    public long travelled() {
+    /** Returns how many bytes were downloaded from the learner. */
+    long travelled() {
         return travelled;
     }
 
-    /** Drops the copy, for which the learner keeps files that it needs no more. Any thread may call it. */
+    /** Drops the copy, so that the learner can free the copy's files. Any thread may call it. */
     @Override
     public void close() {
         try {
@@ -156,7 +159,7 @@ public final class LearnerCopy implements AutoCloseable {
                 rest.post(ENDPOINT, "{\"copy\":\"" + name + "\",\"drop\":true}", SILENCE_MAX);
             }
         } catch (IOException _) {
-            // The copy goes with a later backup, or when the learner starts again.
+            // The learner drops the copy at a later backup, or when it starts again.
         }
     }
 }

@@ -5,22 +5,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What would be lost if a former backup were deleted for a new one.
+ * Describes what would be lost if a new backup replaced a former backup.
  *
- * @param loss of which kind it is
- * @param words says it for people; empty where nothing is lost
+ * @param loss the kind of loss
+ * @param words describes the loss for the operator; empty if nothing is lost
  */
-public record Replacement(Loss loss, String words) {
+record Replacement(Loss loss, String words) {
 
     /** The kinds of loss, the mildest first. */
-    public enum Loss {
+    enum Loss {
         /** The new backup holds all that the former one does. */
         NOTHING,
-        /** The learner's retention has dropped the first instances, as it was told to. */
+        /** The learner's retention has dropped the first instances, as configured. */
         EXPIRED,
         /** The former backup may be the last copy of an application's checkpoint. */
         CHECKPOINTS,
-        /** Nobody can tell what one of the two holds, or why the new one lacks some of the former. */
+        /** The contents of one backup are unknown, or the new backup lacks instances for an unknown reason. */
         UNKNOWN,
         /** The former backup may be the last copy of instances that nobody has asked to drop. */
         INSTANCES

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Finds the replicated objects that a restore cannot bring back as they were, because it leaves checkpoints out. */
-public final class RestoredObjects {
+final class RestoredObjects {
 
     /**
      * A checkpoint of an object in the backup.
@@ -31,7 +31,7 @@ public final class RestoredObjects {
      * @param first the first instance in the backup
      * @param continuation the part of the backup that the new log takes over
      */
-    public static List<String> warnings(Backup backup, long first, Continuation continuation) throws IOException {
+    static List<String> warnings(Backup backup, long first, Continuation continuation) throws IOException {
         List<String> warnings = new ArrayList<>();
         checkpoints(backup, continuation).forEach((name, held) -> {
             String object = "the object '" + name.substring(name.indexOf('/') + 1).replaceAll("\\p{Cc}", "?") + "'";
@@ -64,7 +64,7 @@ public final class RestoredObjects {
         for (CheckpointFile file : CheckpointFile.among(backup.ownFiles())) {
             String name = file.decodedName();
             if (ObjectLayout.isCheckpointOfObject(name)) {
-                // What a learner has set aside may include checkpoints of logs that ended earlier.
+                // A store that a learner has set aside may include checkpoints of logs that ended earlier.
                 Path path = backup.path().resolve(file.path());
                 try (DataInputStream in = new DataInputStream(Files.newInputStream(path))) {
                     in.skipNBytes(Integer.BYTES);

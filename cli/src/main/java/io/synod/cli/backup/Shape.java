@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a cluster consisted of when a backup was made, so that a restore makes the same again.
+ * The members and quorums that a cluster had when a backup was made. A restore creates the same cluster again.
  *
  * @param members the members, without their addresses
  */
-public record Shape(List<NodeId> members, Quorums quorums) {
+record Shape(List<NodeId> members, Quorums quorums) {
 
-    public Shape {
+    Shape {
         members = List.copyOf(members);
     }
 

@@ -1,4 +1,7 @@
-/** Backups: how one lies on the disk, how it is fetched from a learner, and when it may take the place of the former one. */
+/**
+ * The commands {@code backup}, {@code restore} and {@code recover}. They copy a log into a backup, and begin a new log
+ * from a backup or from the learners that are left.
+ */
 @NullMarked
 package io.synod.cli.backup;
 

@@ -1,5 +1,6 @@
 package io.synod.cli.cluster;
 
+import io.synod.cli.shared.Progress;
 import io.synod.protocol.NodeType;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param file the cache
  * @param classPath what a class path must begin with
  */
-record ClassArchive(Path file, List<Path> classPath) {
+public record ClassArchive(Path file, List<Path> classPath) {
 
     private static final String TRAINING_RUN = "io.synod.client.service.training.AotTrainingRun";
     private static final String TRAINING_JAR = "training.jar";
@@ -43,7 +44,7 @@ record ClassArchive(Path file, List<Path> classPath) {
      *
      * @param progress is told that it is made
      */
-    static @Nullable ClassArchive prepare(Installation installation, Progress progress) {
+    public static @Nullable ClassArchive prepare(Installation installation, Progress progress) {
         try {
             List<Path> classPath = sharedClassPath(installation);
             Path directory = installation.cache();

@@ -42,14 +42,14 @@ import org.jspecify.annotations.Nullable;
  * @param formingLevel the protocol level at which the log is formed; null for the default
  * @param free ids below those numbers that nobody has, as those of members that were removed
  */
-record ClusterPlan(String name, int acceptors, int proposers, int learners, int replicas, int portOffset,
+public record ClusterPlan(String name, int acceptors, int proposers, int learners, int replicas, int portOffset,
         @Nullable Integer trimmer, Quorums quorums, ClusterTiming timing, boolean memory, boolean sealed,
         @Nullable Continuation continuation, @Nullable Integer formingLevel, Set<ServiceName> free) {
 
-    static final int NO_TRIMMER = -1;
-    static final String HOST = "127.0.0.1";
+    public static final int NO_TRIMMER = -1;
+    public static final String HOST = "127.0.0.1";
     /** The client-service that {@code up} starts. Where its id is free, replica 0 answers at its HTTP port. */
-    static final ServiceName CLIENT_SERVICE = new ServiceName(NodeType.CLIENT, 0);
+    public static final ServiceName CLIENT_SERVICE = new ServiceName(NodeType.CLIENT, 0);
 
     private static final String CLUSTER = "paxos.cluster.";
     private static final String CONTINUES = CLUSTER + "continues";
@@ -65,7 +65,7 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
     private static final int PORT_MAX = 65_535;
 
     /** Refuses what cannot be. */
-    ClusterPlan {
+    public ClusterPlan {
         free = Set.copyOf(free);
         if (replicas > 0) {
             Ranges.within("--replicas", replicas, 1, Quorums.ACCEPTORS_MAX);
@@ -90,20 +90,20 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
     }
 
     /** A plan of a log that begins with instance 1. */
-    ClusterPlan(String name, int acceptors, int proposers, int learners, int replicas, int portOffset,
+    public ClusterPlan(String name, int acceptors, int proposers, int learners, int replicas, int portOffset,
             @Nullable Integer trimmer, Quorums quorums, ClusterTiming timing, boolean memory, boolean sealed) {
         this(name, acceptors, proposers, learners, replicas, portOffset, trimmer, quorums, timing, memory, sealed,
                 null);
     }
 
     /** Returns the same for a cluster of a name, whose new log continues a former one at a protocol level. */
-    ClusterPlan continuing(String newName, Continuation former, int level) {
+    public ClusterPlan continuing(String newName, Continuation former, int level) {
         return new ClusterPlan(newName, acceptors, proposers, learners, replicas, portOffset, trimmer, quorums, timing,
                 memory, sealed, former, level, free);
     }
 
     /** Returns the same with one more process, or with one less. */
-    ClusterPlan changed(ServiceName service, boolean present, Quorums newQuorums) {
+    public ClusterPlan changed(ServiceName service, boolean present, Quorums newQuorums) {
         Set<ServiceName> nobody = new TreeSet<>(free);
         for (int id = count(service.type()); id < service.id(); id++) {
             nobody.add(new ServiceName(service.type(), id));
@@ -124,14 +124,14 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
     }
 
     /** A sealed plan with majorities for quorums and the usual times. */
-    ClusterPlan(String name, int acceptors, int proposers, int learners, int replicas, int portOffset,
+    public ClusterPlan(String name, int acceptors, int proposers, int learners, int replicas, int portOffset,
             @Nullable Integer trimmer, boolean memory) {
         this(name, acceptors, proposers, learners, replicas, portOffset, trimmer,
                 quorums(replicas > 0 ? replicas : acceptors, null, null), ClusterTiming.USUAL, memory, true);
     }
 
     /** Returns quorums over so many acceptors; one that is not given is a majority. */
-    static Quorums quorums(int acceptors, @Nullable Integer phase1, @Nullable Integer phase2) {
+    public static Quorums quorums(int acceptors, @Nullable Integer phase1, @Nullable Integer phase2) {
         Ranges.within("--acceptors", acceptors, 1, Quorums.ACCEPTORS_MAX);
         Quorums majority = Quorums.majority(acceptors);
         try {
@@ -143,7 +143,7 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
     }
 
     /** How many of a type are configured; clients are not, and count 1: the one that {@code up} starts. */
-    int count(NodeType type) {
+    public int count(NodeType type) {
         return switch (type) {
             case REPLICA -> replicas;
             case ACCEPTOR -> acceptors;
@@ -154,7 +154,7 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
     }
 
     /** Returns all processes of the cluster, in the order of the table. */
-    List<ServiceName> services() {
+    public List<ServiceName> services() {
         List<ServiceName> services = new ArrayList<>();
         for (NodeType type : ServiceName.TYPES) {
             for (int id = 0; id < count(type); id++) {
@@ -167,15 +167,15 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
     }
 
     /** Returns whether a client-service belongs to the cluster. A cluster that began as one replica has none. */
-    boolean hasClientService() {
+    public boolean hasClientService() {
         return !free.contains(CLIENT_SERVICE);
     }
 
-    int udpPort(ServiceName service) {
+    public int udpPort(ServiceName service) {
         return service.type().udpPort(service.id()) + portOffset;
     }
 
-    int httpPort(ServiceName service) {
+    public int httpPort(ServiceName service) {
         return service.type().httpPort(service.id()) + portOffset;
     }
 
@@ -187,13 +187,13 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
     }
 
     /** Returns whether a process is the only one that asks for trims. */
-    boolean isTrimmer(ServiceName service) {
+    public boolean isTrimmer(ServiceName service) {
         NodeType type = replicas > 0 ? NodeType.REPLICA : NodeType.LEARNER;
         return trimmer != null && service.type() == type && service.id() == trimmer;
     }
 
     /** Returns the lines of {@code cluster.properties}. */
-    List<String> toLines() {
+    public List<String> toLines() {
         List<String> lines = new ArrayList<>();
         lines.add(
                 "# Written by synod. Its services and commands read this file; a running cluster does not see changes.");
@@ -260,7 +260,7 @@ record ClusterPlan(String name, int acceptors, int proposers, int learners, int 
     }
 
     /** Returns a sealed and durable plan of some members, with the usual times. As with {@code up}, a lone replica 0 serves clients itself. */
-    static ClusterPlan of(String name, Set<ServiceName> members, Quorums quorums, int portOffset) {
+    public static ClusterPlan of(String name, Set<ServiceName> members, Quorums quorums, int portOffset) {
         ToIntFunction<NodeType> count = type -> members.stream().filter(member -> member.type() == type)
                 .mapToInt(member -> member.id() + 1).max().orElse(0);
         Set<ServiceName> free = new TreeSet<>();

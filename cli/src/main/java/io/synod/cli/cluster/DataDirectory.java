@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path absolute
  */
-record DataDirectory(Path path) {
+public record DataDirectory(Path path) {
 
     /** Where the keys of clients are, below the directory. */
     static final String CLIENT_KEYS = "keys/client.keys";
@@ -45,11 +45,11 @@ record DataDirectory(Path path) {
     private static final int FIRST_KEY = 1;
     private static final Pattern PID_FILE = Pattern.compile("([a-z]+)-(\\d{1,3})\\.pid");
 
-    static DataDirectory of(Path path) {
+    public static DataDirectory of(Path path) {
         return new DataDirectory(path.toAbsolutePath().normalize());
     }
 
-    Path planFile() {
+    public Path planFile() {
         return path.resolve("cluster.properties");
     }
 
@@ -62,33 +62,32 @@ record DataDirectory(Path path) {
         return runDirectory().resolve(service + ".pid");
     }
 
-    Path logFile(ServiceName service) {
+    public Path logFile(ServiceName service) {
         return path.resolve("log").resolve(service + ".log");
     }
 
     /** Where an acceptor, or a replica's, keeps what it must remember. */
-    Path storeDirectory(ServiceName service) {
+    public Path storeDirectory(ServiceName service) {
         return stores().resolve(service.toString());
     }
 
     /** Where a learner, or a replica's, keeps what it delivers. */
-    Path learnerDirectory(ServiceName service) {
+    public Path learnerDirectory(ServiceName service) {
         return stores().resolve(service.type() == NodeType.REPLICA ? service + "-learner" : service.toString());
     }
 
     /** Where the stores of acceptors and learners are. */
-    Path stores() {
+    public Path stores() {
         return path.resolve("store");
     }
 
     /** The file of keys for a process: those of the cluster, or a client's. */
-    Path keyFile(NodeType type) {
+    public Path keyFile(NodeType type) {
         return path.resolve(type == NodeType.CLIENT ? CLIENT_KEYS : CLUSTER_KEYS);
     }
 
     /** Returns the plan of a cluster that does not run and whose acceptors have stores here; null if there is none. */
-    @Nullable
-    ClusterPlan stopped() {
+    public @Nullable ClusterPlan stopped() {
         ClusterPlan plan = plan();
         return plan == null || plan.memory() || !Files.exists(stores()) ? null : plan;
     }
@@ -98,13 +97,12 @@ record DataDirectory(Path path) {
     }
 
     /** Returns the plan of the cluster that was started here last; null if there was none. */
-    @Nullable
-    ClusterPlan plan() {
+    public @Nullable ClusterPlan plan() {
         return Files.exists(planFile()) ? ClusterPlan.of(ClusterFile.read(planFile())) : null;
     }
 
     /** Returns the plan of the cluster here. */
-    ClusterPlan requirePlan() {
+    public ClusterPlan requirePlan() {
         ClusterPlan plan = plan();
         if (plan == null) {
             throw new CommandFailure(ExitStatus.UNREACHABLE,
@@ -114,7 +112,7 @@ record DataDirectory(Path path) {
     }
 
     /** Writes the plan, and makes the directories, and the keys if the plan wants them and there are none. */
-    void write(ClusterPlan plan) {
+    public void write(ClusterPlan plan) {
         if (plan.sealed()) {
             makeKeys();
         }
@@ -130,7 +128,7 @@ record DataDirectory(Path path) {
     }
 
     /** Writes what is different about the plan of a cluster that runs; all other lines of its file stay. */
-    void change(ClusterPlan plan) {
+    public void change(ClusterPlan plan) {
         Map<String, String> changed = new LinkedHashMap<>();
         plan.toLines().forEach(line -> changed.put(name(line), line));
         try {
@@ -150,7 +148,7 @@ record DataDirectory(Path path) {
     }
 
     /** Gives the store of an acceptor that was removed another name: nobody may start on it again. */
-    void retire(ServiceName acceptor, int membership) {
+    public void retire(ServiceName acceptor, int membership) {
         Path store = storeDirectory(acceptor);
         try {
             if (Files.exists(store)) {
@@ -175,12 +173,12 @@ record DataDirectory(Path path) {
     }
 
     /** How the services of the cluster here are called over HTTP, as the environment says, or else the plan's file. */
-    ServiceCalls calls() {
+    public ServiceCalls calls() {
         return calls(null);
     }
 
     /** As {@link #calls()}, but with the token in a file; null for none. */
-    ServiceCalls calls(@Nullable Path tokenFile) {
+    public ServiceCalls calls(@Nullable Path tokenFile) {
         return ClusterFile.readIfThere(planFile()).calls(tokenFile);
     }
 
@@ -198,7 +196,7 @@ record DataDirectory(Path path) {
     }
 
     /** Appends lines to the configuration that the services read beside the plan. */
-    void configure(List<String> lines) {
+    public void configure(List<String> lines) {
         try {
             Files.write(planFile(), lines, StandardCharsets.UTF_8, StandardOpenOption.APPEND);
         } catch (IOException e) {
@@ -207,7 +205,7 @@ record DataDirectory(Path path) {
     }
 
     /** Deletes everything, as far as it can be deleted. */
-    void deleteAll() {
+    public void deleteAll() {
         try (Stream<Path> files = Files.walk(path)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
@@ -218,7 +216,7 @@ record DataDirectory(Path path) {
     }
 
     /** The cluster whose plan was written was never there. */
-    void forgetPlan() {
+    public void forgetPlan() {
         try {
             Files.deleteIfExists(planFile());
         } catch (IOException e) {
@@ -234,7 +232,7 @@ record DataDirectory(Path path) {
     }
 
     /** Returns the processes that were started here and not stopped since, alive or not. */
-    List<ServiceName> started() {
+    public List<ServiceName> started() {
         List<ServiceName> services = new ArrayList<>();
         if (Files.isDirectory(runDirectory())) {
             try (Stream<Path> files = Files.list(runDirectory())) {
@@ -266,14 +264,13 @@ record DataDirectory(Path path) {
     }
 
     /** Returns the process of a service if it lives; null if it does not, or was never started here. */
-    @Nullable
-    ServiceProcess living(ServiceName service) {
+    public @Nullable ServiceProcess living(ServiceName service) {
         ServiceProcess process = ServiceProcess.read(pidFile(service));
         return process != null && process.isAlive() ? process : null;
     }
 
     /** Returns all that live. */
-    List<ServiceName> living() {
+    public List<ServiceName> living() {
         return started().stream().filter(service -> living(service) != null).toList();
     }
 }

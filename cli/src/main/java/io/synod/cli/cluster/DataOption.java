@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
 /** The option that says where the cluster keeps its files. */
-final class DataOption {
+public final class DataOption {
 
     private static final Pattern COMMAND =
             Pattern.compile("\\./synod (up|start|stop|restart|rejoin|recover|status|trim|members)\\b");
@@ -15,12 +15,12 @@ final class DataOption {
             description = "where the cluster keeps its files (default: SYNOD_DATA, or ./data)")
     private Path directory = Path.of("data");
 
-    DataDirectory directory() {
+    public DataDirectory directory() {
         return DataDirectory.of(directory);
     }
 
     /** Returns a text whose commands name the directory too, where they would take another without. */
-    String hint(String text) {
+    public String hint(String text) {
         String usual = System.getenv("SYNOD_DATA");
         return directory.equals(Path.of(usual == null || usual.isBlank() ? "data" : usual)) ? text
                 : COMMAND.matcher(text).replaceAll("$0 --data " + Matcher.quoteReplacement(directory.toString()));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /** Finds ports for clusters that a command starts for itself. */
-final class FreePorts {
+public final class FreePorts {
 
     /** Below the ports that systems give to sockets that ask for any. */
     private static final int OFFSET_MIN = 2_000;
@@ -23,7 +23,7 @@ final class FreePorts {
      *
      * @param planAt makes the plan of an offset
      */
-    static ClusterPlan plan(IntFunction<ClusterPlan> planAt) {
+    public static ClusterPlan plan(IntFunction<ClusterPlan> planAt) {
         SecureRandom random = new SecureRandom();
         for (int i = 0; i < TRIES; i++) {
             ClusterPlan plan = planAt.apply(random.nextInt(OFFSET_MIN, OFFSET_MAX));

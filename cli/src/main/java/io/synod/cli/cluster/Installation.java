@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param script the script {@code synod} that started this command
  * @param cache the folder in which this user may keep what makes starts fast
  */
-record Installation(Path lib, Path script, Path cache) {
+public record Installation(Path lib, Path script, Path cache) {
 
     /** Reads the paths that the script has passed. */
-    static Installation current() {
+    public static Installation current() {
         return new Installation(passed("synod.root").resolve("lib"), passed("synod.script"), passed("synod.cache"));
     }
 
@@ -39,7 +39,7 @@ record Installation(Path lib, Path script, Path cache) {
     }
 
     /** The Java that runs this command runs the services too. */
-    static Path java() {
+    public static Path java() {
         return Path.of(System.getProperty("java.home"), "bin", "java");
     }
 
@@ -77,7 +77,7 @@ record Installation(Path lib, Path script, Path cache) {
     }
 
     /** Returns the class path of a service. It begins with the jars of the class archive, if there is one. */
-    String classPath(NodeType type, @Nullable ClassArchive archive) {
+    public String classPath(NodeType type, @Nullable ClassArchive archive) {
         List<Path> path = new ArrayList<>(archive == null ? List.of() : archive.classPath());
         List<Path> libraries = new ArrayList<>(libraries(type));
         libraries.removeAll(path);

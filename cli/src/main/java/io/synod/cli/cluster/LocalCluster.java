@@ -1,7 +1,6 @@
 package io.synod.cli.cluster;
 
 import io.synod.cli.shared.CommandFailure;
-import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.ClusterTiming;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
@@ -21,11 +20,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Starts and stops the processes of a cluster on this host. Not for several threads. */
-final class LocalCluster {
+public final class LocalCluster {
 
     private static final List<String> PLANNED = List.of("PAXOS_CLUSTER_", "PAXOS_QUORUM_PHASE", "PAXOS_ROLE",
             "PAXOS_ID", "PAXOS_TRANSPORT_PORT", "PAXOS_SECURITY_KEY", ClusterTiming.ENVIRONMENT);
@@ -36,7 +34,8 @@ final class LocalCluster {
     private final @Nullable ClassArchive archive;
 
     /** @param archive what starts are speeded up with; null to do without */
-    LocalCluster(Installation installation, DataDirectory data, ClusterPlan plan, @Nullable ClassArchive archive) {
+    public LocalCluster(Installation installation, DataDirectory data, ClusterPlan plan,
+            @Nullable ClassArchive archive) {
         this.installation = installation;
         this.data = data;
         this.plan = plan;
@@ -44,7 +43,7 @@ final class LocalCluster {
     }
 
     /** Returns a short random text, for names and tokens. */
-    static String randomHex(int bytes) {
+    public static String randomHex(int bytes) {
         byte[] random = new byte[bytes];
         new SecureRandom().nextBytes(random);
         return HexFormat.of().formatHex(random);
@@ -54,7 +53,7 @@ final class LocalCluster {
      * Starts a process and notes it, unless another command has started it meanwhile. The process outlives this one, and its log
      * continues the last one.
      */
-    void start(ServiceName service) throws IOException {
+    public void start(ServiceName service) throws IOException {
         Path lock = data.startLockFile();
         Files.createDirectories(lock.getParent());
         // The lock of a file keeps other processes out, but not other threads.
@@ -143,7 +142,7 @@ final class LocalCluster {
      * @return the processes that had to be killed
      * @throws CommandFailure if one cannot be ended
      */
-    static List<ServiceName> stop(DataDirectory data, List<ServiceName> services) {
+    public static List<ServiceName> stop(DataDirectory data, List<ServiceName> services) {
         Map<ServiceName, ProcessHandle> living = new LinkedHashMap<>();
         for (ServiceName service : services) {
             ServiceProcess process = data.living(service);
@@ -157,21 +156,6 @@ final class LocalCluster {
             deleteQuietly(data.pidFile(service));
         }
         return killed;
-    }
-
-    /** Waits a little between two looks at something outside of this process. */
-    static void pause(long millis) {
-        try {
-            TimeUnit.MILLISECONDS.sleep(millis);
-        } catch (InterruptedException _) {
-            throw interrupted();
-        }
-    }
-
-    /** What a wait ends with that was interrupted; notes that on the thread. */
-    static CommandFailure interrupted() {
-        Thread.currentThread().interrupt();
-        return new CommandFailure(ExitStatus.INTERRUPTED, "interrupted");
     }
 
     private static void deleteQuietly(Path file) {

@@ -1,5 +1,6 @@
 package io.synod.cli.cluster;
 
+import io.synod.cli.shared.Pause;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.RandomAccessFile;
@@ -8,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Reads the end of a log file. */
-final class LogTail {
+public final class LogTail {
 
     /** The end of a file that is read at most. */
     private static final int TAIL_BYTES_MAX = 1 << 20;
@@ -17,7 +18,7 @@ final class LogTail {
     private LogTail() {}
 
     /** Returns the last lines of a file; none if there is no such file. */
-    static List<String> lines(Path file, int count) {
+    public static List<String> lines(Path file, int count) {
         try (RandomAccessFile reader = new RandomAccessFile(file.toFile(), "r")) {
             long from = Math.max(0, reader.length() - TAIL_BYTES_MAX);
             reader.seek(from);
@@ -31,7 +32,7 @@ final class LogTail {
     }
 
     /** Prints what is added to a file, until interrupted. Begins again when the file is replaced by a shorter one. */
-    static void follow(Path file, PrintWriter out) throws IOException {
+    public static void follow(Path file, PrintWriter out) throws IOException {
         long position = file.toFile().length();
         while (!Thread.currentThread().isInterrupted() && !out.checkError()) {
             long length = file.toFile().length();
@@ -41,7 +42,7 @@ final class LogTail {
             if (length > position) {
                 position += copy(file, position, out);
             } else {
-                LocalCluster.pause(POLL_MILLIS);
+                Pause.millis(POLL_MILLIS);
             }
         }
     }

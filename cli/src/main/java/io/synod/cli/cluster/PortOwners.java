@@ -17,7 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds which ports are taken, and by which process where the system shows it (Linux' {@code /proc}). */
-final class PortOwners {
+public final class PortOwners {
 
     private static final Path PROC = Path.of("/proc");
     private static final String TCP_LISTEN = "0A";
@@ -30,7 +30,7 @@ final class PortOwners {
      *
      * @throws CommandFailure with a line for each
      */
-    static void requireFree(ClusterPlan plan, List<ServiceName> services) {
+    public static void requireFree(ClusterPlan plan, List<ServiceName> services) {
         List<String> taken = taken(plan, services);
         if (!taken.isEmpty()) {
             throw new CommandFailure(ExitStatus.FAILED, String.join("\nsynod: ", taken)

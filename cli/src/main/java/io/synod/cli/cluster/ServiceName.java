@@ -16,7 +16,7 @@ public record ServiceName(NodeType type, int id) implements Comparable<ServiceNa
             Comparator.<ServiceName>comparingInt(name -> TYPES.indexOf(name.type)).thenComparingInt(ServiceName::id);
 
     /** Names the process of a member. */
-    static ServiceName of(NodeId node) {
+    public static ServiceName of(NodeId node) {
         return new ServiceName(node.type(), node.id());
     }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param token a random text in the process's command line
  * @param startedAt when it started, as the system says
  */
-record ServiceProcess(long pid, String token, Instant startedAt) {
+public record ServiceProcess(long pid, String token, Instant startedAt) {
 
     /** The system computes the start from its uptime, whose zero moves a little when the clock is set. */
     private static final Duration START_TOLERANCE = Duration.ofSeconds(5);
@@ -45,8 +45,7 @@ record ServiceProcess(long pid, String token, Instant startedAt) {
     }
 
     /** Returns a handle of the process; null when it is gone. */
-    @Nullable
-    ProcessHandle handle() {
+    public @Nullable ProcessHandle handle() {
         Optional<ProcessHandle> found = ProcessHandle.of(pid);
         if (found.isEmpty() || !found.get().isAlive()) {
             return null;

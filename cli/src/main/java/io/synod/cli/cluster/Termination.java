@@ -2,6 +2,7 @@ package io.synod.cli.cluster;
 
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Pause;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,7 @@ final class Termination {
             if (living.isEmpty() || System.nanoTime() - deadline > 0) {
                 return;
             }
-            LocalCluster.pause(POLL_MILLIS);
+            Pause.millis(POLL_MILLIS);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The local cluster: the commands that start, stop and watch it, and its processes, plan and files. */
+/** The plan, the files and the processes of a local cluster. This package has no commands. */
 @NullMarked
 package io.synod.cli.cluster;
 

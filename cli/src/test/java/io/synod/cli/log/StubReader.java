@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.spi.ToolProvider;
 
 /** Until it is closed, the learner's program counts as installed, and gives the same answer about every copy. */
-final class StubReader implements AutoCloseable {
+public final class StubReader implements AutoCloseable {
 
     private static final List<String> PATHS = List.of("synod.root", "synod.script", "synod.cache");
 
-    StubReader(Path root, String says, int status) throws IOException {
+    public StubReader(Path root, String says, int status) throws IOException {
         Path jar = Files.createDirectories(root.resolve("lib")).resolve("synod-learner.jar");
         Path manifest = Files.writeString(root.resolve("manifest"), "Class-Path: library.jar\n");
         Path source = Files.writeString(root.resolve("CopyCheck.java"), """

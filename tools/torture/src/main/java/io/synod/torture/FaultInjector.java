@@ -1,8 +1,8 @@
 package io.synod.torture;
 
-import io.synod.cli.cluster.OwnCluster;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.protocol.NodeType;
+import io.synod.torture.cluster.OwnCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

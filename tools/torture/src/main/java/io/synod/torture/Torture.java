@@ -1,11 +1,11 @@
 package io.synod.torture;
 
-import io.synod.cli.cluster.OwnCluster;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.load.DeliveryStats;
 import io.synod.cli.load.SoakLog;
 import io.synod.protocol.NodeType;
 import io.synod.runtime.LoopUnavailableException;
+import io.synod.torture.cluster.OwnCluster;
 import io.synod.torture.history.History;
 import java.io.PrintWriter;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.synod.torture;
 
-import io.synod.cli.cluster.OwnCluster;
-import io.synod.cli.cluster.Progress;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.load.SoakLog;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
+import io.synod.cli.shared.Progress;
 import io.synod.protocol.NodeType;
 import io.synod.runtime.LoopUnavailableException;
+import io.synod.torture.cluster.OwnCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
 package io.synod.torture.pause;
 
-import io.synod.cli.cluster.OwnCluster;
-import io.synod.cli.cluster.Progress;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.load.ClosedLoopLoad;
 import io.synod.cli.load.LoadStatistics;
@@ -11,10 +9,12 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
+import io.synod.cli.shared.Progress;
 import io.synod.client.Client;
 import io.synod.client.ClientSettings;
 import io.synod.cluster.ClusterFile;
 import io.synod.protocol.NodeType;
+import io.synod.torture.cluster.OwnCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,0 +1,108 @@
+package io.synod.cli.backup;
+
+import io.synod.cli.cluster.Installation;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.protocol.LogId;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.membership.Continuation;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Checks without a cluster whether a backup is whole. The check compares the checksums in the backup's note. If the
+ * note has none, the learner's program reads the whole backup, since the command line has no storage engine.
+ */
+final class BackupCheck {
+
+    private static final String READER = "io.synod.learner.storage.CopyCheck";
+    private static final int DAMAGED = 3;
+    private static final Pattern HELD = Pattern.compile("^(\\w+) (\\d+) (\\d+)$", Pattern.MULTILINE);
+    private static final Pattern LEVEL = Pattern.compile("^level (\\d+)$", Pattern.MULTILINE);
+    private static final int FAULTS_NAMED_MAX = 5;
+
+    private BackupCheck() {}
+
+    /**
+     * Reads and checks all files of a backup.
+     *
+     * @param called how messages refer to the backup
+     * @return the backup's note, with the first instance
+     * @throws CommandFailure if the backup is damaged
+     */
+    static BackupNote requireWhole(Backup backup, String called) throws IOException {
+        if (!backup.hasChecksums()) {
+            return requireReadable(backup, called);
+        }
+        List<String> faults = backup.faults();
+        if (!faults.isEmpty()) {
+            int named = Math.min(faults.size(), FAULTS_NAMED_MAX);
+            throw damaged(called, String.join("; ", faults.subList(0, named))
+                    + (named < faults.size() ? "; and " + (faults.size() - named) + " more" : ""));
+        }
+        return backup.note();
+    }
+
+    /** Returns whether the learner's program is installed here, which {@link #requireReadable} needs. */
+    static boolean canRead() {
+        try {
+            var _ = classPath();
+            return true;
+        } catch (CommandFailure _) {
+            return false;
+        }
+    }
+
+    private static String classPath() {
+        return Installation.current().classPath(NodeType.LEARNER, null);
+    }
+
+    /** Checks a backup as {@link #requireWhole} does, but always with the learner's program. */
+    static BackupNote requireReadable(Backup backup, String called) throws IOException {
+        if (!canRead()) {
+            throw new CommandFailure(ExitStatus.FAILED, called
+                    + " lists no checksums, so only the learner's program can "
+                    + "check it, and that program is not installed here");
+        }
+        Matcher held = read(backup.path(), called, HELD);
+        Continuation noted = backup.note().continues();
+        if (!noted.ends(LogId.parse(held.group(1))) || Long.parseLong(held.group(3)) < noted.instance()) {
+            throw damaged(called, "it should hold " + backup.note().extent() + ", and holds log " + held.group(1)
+                    + " up to instance " + held.group(3));
+        }
+        return backup.note().beginningAt(Long.parseLong(held.group(2)));
+    }
+
+    /** Returns the protocol level at which a log begins that takes over a backup's instances up to {@code last}. */
+    static int levelAfter(Path backup, long last, String called) throws IOException {
+        return Integer.parseInt(read(backup, called, LEVEL, Long.toString(last)).group(1));
+    }
+
+    /** Runs the learner's program on a backup, and returns the line of its output that has the expected form. */
+    private static Matcher read(Path backup, String called, Pattern expected, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(Installation.java().toString(), "-XX:+UseSerialGC",
+                "--enable-native-access=ALL-UNNAMED", "-cp", classPath(), READER, backup.toString()));
+        command.addAll(List.of(arguments));
+        Process reader = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String said = new String(reader.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        int status = reader.onExit().join().exitValue();
+        Matcher line = expected.matcher(said);
+        if (status == DAMAGED) {
+            throw damaged(called, said);
+        }
+        if (status != 0 || !line.find()) {
+            throw new CommandFailure(ExitStatus.FAILED,
+                    called + " could not be checked: its reader ended with status " + status + ": " + said);
+        }
+        return line;
+    }
+
+    private static CommandFailure damaged(String called, String what) {
+        return new CommandFailure(ExitStatus.FAILED, called + " is damaged: " + what);
+    }
+}

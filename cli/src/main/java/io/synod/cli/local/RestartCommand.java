@@ -1,0 +1,91 @@
+package io.synod.cli.local;
+
+import io.synod.cli.cluster.ClusterPlan;
+import io.synod.cli.cluster.DataDirectory;
+import io.synod.cli.cluster.DataOption;
+import io.synod.cli.cluster.LocalCluster;
+import io.synod.cli.cluster.ServiceName;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Progress;
+import io.synod.cli.startup.StartUp;
+import io.synod.protocol.RoleType;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code synod restart}: a rolling restart of a local cluster, or of a part. */
+@Command(name = "restart", description = {
+        "Restarts the local cluster, all processes of one role, or one process. Also starts those that are down.",
+        "Each process is restarted only when the previous one is ready and, if it is an acceptor, votes. So the "
+                + "cluster keeps taking values."
+})
+public final class RestartCommand implements Callable<Integer> {
+
+    @Mixin
+    private final DataOption data = new DataOption();
+
+    @Mixin
+    private final ServiceSelection selection = new ServiceSelection();
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "60",
+            description = "how long to wait until each process is ready (default: 60)")
+    private long timeoutSeconds;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        DataDirectory directory = data.directory();
+        ClusterPlan plan = directory.requirePlan();
+        TreeSet<ServiceName> services = new TreeSet<>(plan.services());
+        services.addAll(directory.started());
+        services.removeIf(service -> !selection.has(service));
+        if (services.isEmpty()) {
+            throw new CommandFailure(ExitStatus.USAGE, selection.nothing(directory));
+        }
+        requireMemoryToSurvive(plan, services);
+        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        List<ServiceName> down = services.stream().filter(service -> directory.living(service) == null).toList();
+        List<List<ServiceName>> steps = new ArrayList<>();
+        if (!down.isEmpty()) {
+            steps.add(down);
+        }
+        services.stream().filter(service -> !down.contains(service)).forEach(service -> steps.add(List.of(service)));
+        for (List<ServiceName> step : steps) {
+            StartUp startUp = StartUp.prepare(directory, plan, progress, timeoutSeconds);
+            boolean worked = startUp.takesValues();
+            LocalCluster.stop(directory, step);
+            startUp.startMissing(step);
+            List<String> faults = startUp.awaitVotes(step);
+            if (!faults.isEmpty()) {
+                throw new CommandFailure(ExitStatus.FAILED, String.join("\nsynod: ", faults));
+            }
+            if (worked) {
+                startUp.awaitLeader();
+            }
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        out.println("restarted " + String.join(" ", services.stream().map(ServiceName::toString).toList()));
+        out.flush();
+        return ExitStatus.OK.code();
+    }
+
+    private static void requireMemoryToSurvive(ClusterPlan plan, Set<ServiceName> services) {
+        if (plan.memory() && services.stream().filter(service -> service.type().hosts(RoleType.ACCEPTOR)).count() > 1) {
+            throw new CommandFailure(ExitStatus.REFUSED,
+                    "the acceptors remember only in memory, so the log would be lost;"
+                            + " restart one by its ID, then ./synod rejoin it before the next");
+        }
+    }
+}

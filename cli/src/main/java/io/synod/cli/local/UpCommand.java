@@ -1,0 +1,110 @@
+package io.synod.cli.local;
+
+import io.synod.cli.cluster.ClassArchive;
+import io.synod.cli.cluster.ClusterPlan;
+import io.synod.cli.cluster.DataDirectory;
+import io.synod.cli.cluster.DataOption;
+import io.synod.cli.cluster.Installation;
+import io.synod.cli.cluster.LocalCluster;
+import io.synod.cli.cluster.PortOwners;
+import io.synod.cli.cluster.ServiceName;
+import io.synod.cli.cluster.ServiceProcess;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.TextTable;
+import io.synod.cli.startup.StartUp;
+import io.synod.protocol.RoleType;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code synod up}: starts a cluster of local processes and waits until it takes values. */
+@Command(name = "up", description = {
+        "Starts a cluster of local processes, waits until it takes values, and says what runs where.",
+        "Datagrams are encrypted and authenticated with a key that is generated for the cluster. The key is in the "
+                + "data directory, and only you can read it.",
+        "Acceptors sync what they promise and accept to the data directory before they answer. A cluster that was "
+                + "stopped or killed continues from that directory, and options that you leave out keep their previous "
+                + "values.",
+        "Learners store what they deliver in the data directory too, and continue where they stopped. With --memory, "
+                + "acceptors and learners keep their state only in memory.",
+        "If part of the cluster already runs, the command starts the missing processes."
+})
+public final class UpCommand implements Callable<Integer> {
+
+    @Mixin
+    private final DataOption data = new DataOption();
+
+    @Mixin
+    private final PlanOptions options = new PlanOptions();
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "60",
+            description = "how long to wait until all processes are ready (default: 60)")
+    private long timeoutSeconds;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        PrintWriter out = spec.commandLine().getOut();
+        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        DataDirectory directory = data.directory();
+        ClusterPlan running = directory.living().isEmpty() ? null : directory.plan();
+        ClusterPlan plan = running == null ? startAll(directory, progress) : startMissing(directory, running, progress);
+        print(directory, plan, out);
+        plan.services().stream().filter(service -> service.type().hosts(RoleType.LEARNER)).findFirst()
+                .ifPresent(learner -> progress.line("The console is at " + directory.calls().scheme() + "://"
+                        + ClusterPlan.HOST + ":" + plan.httpPort(learner)));
+        progress.line(data.hint(plan.memory()
+                ? "Storage is memory: a restarted acceptor stays out until ./synod rejoin, and the log is lost when a majority of"
+                        + " them ends."
+                : "The acceptors' stores are in " + directory.stores()
+                        + "; ./synod up continues with them after a stop."));
+        return ExitStatus.OK.code();
+    }
+
+    private ClusterPlan startAll(DataDirectory directory, Progress progress) {
+        ClusterPlan stopped = directory.stopped();
+        ClusterPlan plan = stopped == null ? options.newPlan() : options.planOf(stopped, directory);
+        PortOwners.requireFree(plan, plan.services());
+        Installation installation = Installation.current();
+        ClassArchive archive = ClassArchive.prepare(installation, progress);
+        directory.write(plan);
+        LocalCluster cluster = new LocalCluster(installation, directory, plan, archive);
+        new StartUp(directory, plan, cluster, progress, timeoutSeconds).startAll();
+        return plan;
+    }
+
+    private ClusterPlan startMissing(DataDirectory directory, ClusterPlan plan, Progress progress) {
+        List<ServiceName> missing =
+                plan.services().stream().filter(service -> directory.living(service) == null).toList();
+        if (missing.isEmpty()) {
+            throw new CommandFailure(ExitStatus.FAILED, "a cluster runs here already (" + directory.path() + "): "
+                    + directory.living().size() + " processes; see ./synod status, or stop it with ./synod stop");
+        }
+        options.requireSameAs(plan, directory);
+        StartUp startUp = StartUp.prepare(directory, plan, progress, timeoutSeconds);
+        startUp.startMissing(missing);
+        startUp.awaitVotes(missing).forEach(fault -> progress.line(data.hint(fault)));
+        startUp.awaitValues();
+        return plan;
+    }
+
+    public static void print(DataDirectory directory, ClusterPlan plan, PrintWriter out) {
+        TextTable table = new TextTable("ROLE", "ID", "PID", "UDP", "HTTP", "LOG");
+        for (ServiceName service : plan.services()) {
+            ServiceProcess process = directory.living(service);
+            table.row(service.type(), service.id(), process == null ? "-" : process.pid(), plan.udpPort(service),
+                    plan.httpPort(service), directory.logFile(service));
+        }
+        table.print(out);
+    }
+}

@@ -1,0 +1,184 @@
+package io.synod.cli.members;
+
+import io.synod.cli.cluster.ClusterPlan;
+import io.synod.cli.cluster.DataDirectory;
+import io.synod.cli.cluster.LocalCluster;
+import io.synod.cli.cluster.ServiceName;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.MembersCalls;
+import io.synod.cli.shared.Progress;
+import io.synod.cli.startup.StartUp;
+import io.synod.cli.status.LocalServices;
+import io.synod.cluster.ClusterFile;
+import io.synod.protocol.NodeId;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.Quorums;
+import io.synod.protocol.RoleType;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Adds and removes members of a running local cluster, and updates the cluster's plan. */
+public final class LocalMembers {
+
+    private final DataDirectory data;
+    private final @Nullable Path tokenFile;
+    private final Progress progress;
+    private final Duration deadline;
+
+    /** @param deadline how long one change may take */
+    public LocalMembers(DataDirectory data, @Nullable Path tokenFile, Progress progress, Duration deadline) {
+        this.data = data;
+        this.tokenFile = tokenFile;
+        this.progress = progress;
+        this.deadline = deadline;
+    }
+
+    /** Starts a process unless it runs, and makes it a member; if that is refused, it is stopped again. */
+    public JsonNode add(ServiceName service, @Nullable Integer phase1, @Nullable Integer phase2) {
+        ClusterPlan plan = data.requirePlan();
+        requireType(plan, service.type());
+        MembersCalls calls = calls();
+        JsonNode before = calls.look();
+        if (before.path("number").asInt(0) == 0) {
+            throw new CommandFailure(ExitStatus.REFUSED,
+                    "no log is formed yet: the members are those that the cluster is started with");
+        }
+        boolean planned = plan.services().contains(service);
+        boolean member = MembersCalls.isMember(before, nodeOf(service).toString());
+        boolean started = data.living(service) == null;
+        ClusterPlan next = planned ? plan : plan.changed(service, true, roomy(plan, service));
+        if (!planned) {
+            data.change(next);
+        }
+        try {
+            if (started) {
+                StartUp.prepare(data, next, progress, deadline.toSeconds()).startMissing(List.of(service));
+            }
+            Map<String, @Nullable Object> request = new HashMap<>();
+            request.put("put", member ? nodeOf(service).toString()
+                    : nodeOf(service) + "=" + ClusterPlan.HOST + ":" + next.udpPort(service));
+            request.put("phase1", phase1);
+            request.put("phase2", phase2);
+            JsonNode members = calls.change(request);
+            data.change(next.changed(service, true, quorums(members)));
+            return members;
+        } catch (CommandFailure e) {
+            if (member && started && e.status() == ExitStatus.REFUSED) {
+                // The process was already a member, and only had to be started.
+                return before;
+            }
+            if (e.status() != ExitStatus.UNKNOWN && !planned && !member) {
+                LocalCluster.stop(data, started ? List.of(service) : List.of());
+                data.change(plan);
+            }
+            throw e;
+        }
+    }
+
+    /** Removes a process from the members, and stops the process when the change is complete. */
+    JsonNode remove(ServiceName service, @Nullable Integer phase1, @Nullable Integer phase2) {
+        ClusterPlan plan = data.requirePlan();
+        requireNoTrimmer(plan, service);
+        Map<String, @Nullable Object> request = new HashMap<>();
+        request.put("remove", nodeOf(service));
+        request.put("phase1", phase1);
+        request.put("phase2", phase2);
+        MembersCalls calls = calls();
+        boolean left = plan.services().contains(service)
+                && !MembersCalls.isMember(calls.look(), nodeOf(service).toString());
+        // An interrupted command may have left the remaining steps undone.
+        return end(plan, service, left ? calls.awaitComplete() : calls.change(request));
+    }
+
+    /** Ends a process that is no member any more, and takes it out of the plan. */
+    private JsonNode end(ClusterPlan plan, ServiceName service, JsonNode members) {
+        LocalCluster.stop(data, List.of(service));
+        if (service.type().hosts(RoleType.ACCEPTOR)) {
+            data.retire(service, members.path("number").asInt(0));
+        }
+        data.change(plan.changed(service, false, quorums(members)));
+        return members;
+    }
+
+    /** Starts a process under the next id, replaces a member with it, and stops the former member. */
+    JsonNode replace(ServiceName former, @Nullable Integer phase1, @Nullable Integer phase2) {
+        ClusterPlan plan = data.requirePlan();
+        requireType(plan, former.type());
+        requireNoTrimmer(plan, former);
+        MembersCalls calls = calls();
+        JsonNode before = calls.awaitComplete();
+        if (!plan.services().contains(former)) {
+            throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: " + former + " is no member here");
+        }
+        if (!MembersCalls.isMember(before, nodeOf(former).toString())) {
+            // An interrupted command may have left the remaining steps undone.
+            return remove(former, phase1, phase2);
+        }
+        ServiceName next = plan.services().stream()
+                .filter(service -> service.type() == former.type()
+                        && !MembersCalls.isMember(before, nodeOf(service).toString()))
+                .findFirst().orElse(new ServiceName(former.type(), plan.count(former.type())));
+        ClusterPlan both = plan.services().contains(next) ? plan : plan.changed(next, true, roomy(plan, next));
+        data.change(both);
+        JsonNode members;
+        try {
+            if (data.living(next) == null) {
+                StartUp.prepare(data, both, progress, deadline.toSeconds()).startMissing(List.of(next));
+            }
+            members = new Replacing(calls(), progress, phase1, phase2).replace(nodeOf(former), nodeOf(next),
+                    LocalServices.here(both.udpPort(next)));
+        } catch (CommandFailure e) {
+            if (e.status() != ExitStatus.UNKNOWN && !MembersCalls.isMember(calls.look(), nodeOf(next).toString())) {
+                LocalCluster.stop(data, List.of(next));
+                data.change(plan);
+            }
+            throw e;
+        }
+        return end(both, former, members);
+    }
+
+    private static void requireNoTrimmer(ClusterPlan plan, ServiceName service) {
+        if (plan.isTrimmer(service)) {
+            throw new CommandFailure(ExitStatus.REFUSED, service + " is the only one that asks for trims: "
+                    + "./synod stop, then ./synod up --trimmer with another");
+        }
+    }
+
+    private MembersCalls calls() {
+        ClusterFile file = ClusterFile.read(data.planFile());
+        return new MembersCalls(file, file.calls(tokenFile), deadline, progress::state);
+    }
+
+    private static NodeId nodeOf(ServiceName service) {
+        return NodeId.of(service.type(), service.id());
+    }
+
+    private static void requireType(ClusterPlan plan, NodeType type) {
+        if (plan.count(type) == 0) {
+            throw new CommandFailure(ExitStatus.USAGE, "there are no " + type + "s here: the cluster "
+                    + (plan.replicas() > 0 ? "is one of replicas" : "has no replicas"));
+        }
+    }
+
+    /** Returns quorums that let a process start. The process then uses the quorums in the log. */
+    private static Quorums roomy(ClusterPlan plan, ServiceName service) {
+        Quorums now = plan.quorums();
+        if (!service.type().hosts(RoleType.ACCEPTOR)) {
+            return now;
+        }
+        int acceptors = now.acceptors() + 1;
+        return new Quorums(acceptors, Math.max(now.phase1(), acceptors + 1 - now.phase2()), now.phase2());
+    }
+
+    private static Quorums quorums(JsonNode members) {
+        JsonNode quorums = members.path("quorums");
+        return new Quorums(quorums.path("acceptors").asInt(), quorums.path("phase1").asInt(),
+                quorums.path("phase2").asInt());
+    }
+}

@@ -1,0 +1,220 @@
+package io.synod.cli.members;
+
+import io.synod.cli.cluster.DataDirectory;
+import io.synod.cli.cluster.ServiceName;
+import io.synod.cli.shared.ClusterOption;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.Durations;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.MembersCalls;
+import io.synod.cli.shared.OutputFormat;
+import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.Roster;
+import io.synod.cli.shared.TextTable;
+import io.synod.cli.site.Site;
+import io.synod.cli.status.LocalServices;
+import io.synod.cluster.ClusterFile;
+import io.synod.cluster.Ranges;
+import io.synod.protocol.NodeId;
+import io.synod.protocol.NodeType;
+import io.synod.udp.PeerAddress;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code synod members}: lists the members of a cluster, and changes them while the cluster runs. */
+@Command(name = "members", description = {
+        "Lists the members of the cluster, or changes them while the cluster runs.",
+        "\"add ROLE ID\" starts a local process and adds it as a member. With HOST:PORT it adds a process that you "
+                + "started. A new acceptor must have an empty data directory.",
+        "\"remove ROLE ID\" removes a member, and stops its process once that is safe. If the member runs elsewhere, "
+                + "you may switch it off when the command returns.",
+        "\"move ROLE ID HOST:PORT\" tells the cluster a member's new address.",
+        "\"replace ROLE ID\" starts a local process that replaces the member, whether the member is dead or alive. "
+                + "With HOST:PORT it uses a process that you started. After synod init --add, HOST alone is enough."
+})
+public final class MembersCommand implements Callable<Integer> {
+
+    private static final List<String> ROLES = List.of("acceptor", "proposer", "learner");
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
+    private static final int PORT_MAX = 65_535;
+
+    /** The changes that the command can make to a member. */
+    enum Action {
+        add, remove, move, replace
+    }
+
+    @Mixin
+    private final ClusterOption cluster = new ClusterOption();
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "${COMPLETION-CANDIDATES}")
+    private @Nullable Action action;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ROLE", description = "acceptor, proposer, learner, replica")
+    private @Nullable NodeType type;
+
+    @Parameters(index = "2", arity = "0..1", paramLabel = "ID", description = "the id of the member")
+    private @Nullable Integer id;
+
+    @Parameters(index = "3", arity = "0..1", paramLabel = "HOST:PORT", description = "the member's UDP address")
+    private @Nullable String address;
+
+    @Option(names = "--phase1", paramLabel = "N",
+            description = "acceptors in a phase-1 quorum after the change (default: a majority if both quorums were "
+                    + "majorities, otherwise unchanged)")
+    private @Nullable Integer phase1;
+
+    @Option(names = "--phase2", paramLabel = "N",
+            description = "acceptors in a phase-2 quorum after the change (default: a majority if both quorums were "
+                    + "majorities, otherwise unchanged)")
+    private @Nullable Integer phase2;
+
+    @Option(names = "--deadline", paramLabel = "TIME", converter = Durations.class,
+            description = "how long to wait until a change is complete (default: 60s)")
+    private Duration deadline = Duration.ofSeconds(60);
+
+    @Option(names = "--format", paramLabel = "text|json", defaultValue = "text",
+            description = "the output format; json prints one object per line (default: text)")
+    private OutputFormat format = OutputFormat.TEXT;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException {
+        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        ClusterFile file = cluster.read();
+        MembersCalls calls = new MembersCalls(file, cluster.calls(file), deadline, progress::state);
+        JsonNode members = action == null ? calls.look() : change(action, calls, progress);
+        // The file of a cluster on this host has just been changed with the members.
+        Roster roster = cluster.isElsewhere() ? calls.roster() : Roster.find(cluster.read(), cluster.calls(file));
+        progress.clear();
+        Path elsewhere = cluster.file();
+        if (action != null && elsewhere != null) {
+            Site.follow(elsewhere, roster, progress::line);
+        }
+        print(withAddresses(members, roster));
+        return ExitStatus.OK.code();
+    }
+
+    private JsonNode change(Action what, MembersCalls calls, Progress progress) throws IOException {
+        NodeType role = type;
+        Integer number = id;
+        String where = address;
+        if (role == null || role == NodeType.CLIENT || number == null) {
+            throw new CommandFailure(ExitStatus.USAGE,
+                    what + " takes a role (acceptor, proposer, learner, replica) and an id");
+        }
+        ServiceName service = new ServiceName(role, Ranges.within("ID", number, 0, NodeType.IDS_MAX - 1));
+        if (what == Action.remove && where != null || what == Action.move && where == null) {
+            throw new CommandFailure(ExitStatus.USAGE,
+                    what + " takes " + (where == null ? "the new" : "no") + " HOST:PORT");
+        }
+        if (!cluster.isElsewhere() && where == null) {
+            LocalMembers local =
+                    new LocalMembers(DataDirectory.of(cluster.directory()), cluster.tokenFile(), progress, deadline);
+            return what == Action.add ? local.add(service, phase1, phase2)
+                    : what == Action.replace ? local.replace(service, phase1, phase2)
+                            : local.remove(service, phase1, phase2);
+        }
+        if (what != Action.remove && where == null) {
+            throw new CommandFailure(ExitStatus.USAGE, what + " takes the HOST:PORT of the datagrams of "
+                    + (what == Action.add ? service : "the new " + role) + ", which you have started there");
+        }
+        if (what == Action.replace && where != null) {
+            PeerAddress udp = successor(where);
+            NodeId next = Replacing.identify(udp, role, new LocalServices(cluster.calls(cluster.read()), ANSWER_MAX),
+                    deadline, progress);
+            return new Replacing(calls, progress, phase1, phase2).replace(NodeId.of(role, number), next, udp);
+        }
+        Map<String, @Nullable Object> request = new HashMap<>();
+        String node = NodeId.of(role, number).toString();
+        request.put(what == Action.remove ? "remove" : "put", where == null ? node : node + "=" + where);
+        request.put("phase1", phase1);
+        request.put("phase2", phase2);
+        return calls.change(request);
+    }
+
+    /** Reads the address of a new member. A host alone is looked up among the folders that {@code synod init} has written. */
+    private PeerAddress successor(String text) throws IOException {
+        Path file = cluster.file();
+        Site site = file == null ? null : Site.of(file);
+        PeerAddress known = site == null ? null : site.addressOf(text);
+        try {
+            PeerAddress udp = known != null ? known : PeerAddress.parse(text);
+            Ranges.within("PORT", udp.port(), 1, PORT_MAX - NodeType.HTTP_ABOVE_UDP);
+            return udp;
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(ExitStatus.USAGE,
+                    e.getMessage() + ", and no host that synod init --add has written a folder for", e);
+        }
+    }
+
+    /** The log has no address for a founding member, so that address comes from the members' own lists. */
+    private static JsonNode withAddresses(JsonNode members, Roster roster) {
+        for (String role : ROLES) {
+            for (JsonNode member : members.path(role + "s")) {
+                if (member instanceof ObjectNode named && !member.path("address").isString()) {
+                    roster.members().stream()
+                            .filter(one -> one.node().toString().equals(member.path("node").asString("")))
+                            .forEach(one -> named.put("address", roster.innerAddress(one).toString()));
+                }
+            }
+        }
+        return members;
+    }
+
+    /** Returns a row for each node. A replica is in the list of each role. */
+    private static TextTable table(JsonNode members) {
+        Map<String, JsonNode> nodes = new LinkedHashMap<>();
+        Map<String, String> roles = new HashMap<>();
+        for (String role : ROLES) {
+            for (JsonNode member : members.path(role + "s")) {
+                String node = member.path("node").asString("");
+                boolean leads = role.equals("proposer") && node.endsWith("-" + members.path("leader").asInt(-1));
+                nodes.putIfAbsent(node, member);
+                roles.merge(node, leads ? "proposer (leads)" : role, (first, next) -> first + ", " + next);
+            }
+        }
+        TextTable table = new TextTable("NODE", "ADDRESS", "STORE", "ROLE");
+        nodes.forEach((node, member) -> table.row(node, member.path("address").asString("-"),
+                member.path("storageId").asString("-"), roles.getOrDefault(node, "")));
+        return table;
+    }
+
+    private void print(JsonNode members) {
+        PrintWriter out = spec.commandLine().getOut();
+        if (format == OutputFormat.JSON) {
+            out.println(members);
+            out.flush();
+            return;
+        }
+        table(members).print(out);
+        JsonNode quorums = members.path("quorums");
+        out.println("membership " + members.path("number").asInt(0) + ", from instance "
+                + members.path("start").asLong(1)
+                + " on; quorums: " + quorums.path("phase1").asInt() + " promise, " + quorums.path("phase2").asInt()
+                + " accept");
+        String waitsFor = members.path("waitsFor").asString("");
+        if (!waitsFor.isEmpty()) {
+            out.println("not complete: " + waitsFor);
+        }
+        out.flush();
+    }
+}

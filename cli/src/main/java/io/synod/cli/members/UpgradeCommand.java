@@ -1,0 +1,110 @@
+package io.synod.cli.members;
+
+import io.synod.cli.cluster.DataDirectory;
+import io.synod.cli.shared.ClusterOption;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.Durations;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.MembersCalls;
+import io.synod.cli.shared.Progress;
+import io.synod.cli.status.ClusterState;
+import io.synod.cli.status.LocalServices;
+import io.synod.cli.status.ServiceState;
+import io.synod.cluster.ClusterFile;
+import io.synod.protocol.NodeType;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code synod upgrade}: raises the protocol level once every service can speak it. */
+@Command(name = "upgrade", description = {
+        "Finishes an upgrade: switches the cluster to the newest protocol level that all its services support.",
+        "Until you run this command, you can go back to the previous version. Afterwards, services and clients of that "
+                + "version are refused.",
+        "While clients of the previous version are running, the command names them and changes nothing."
+})
+public final class UpgradeCommand implements Callable<Integer> {
+
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
+
+    @Mixin
+    private final ClusterOption cluster = new ClusterOption();
+
+    @Option(names = "--deadline", paramLabel = "TIME", converter = Durations.class,
+            description = "how long to wait until the upgrade is complete (default: 60s)")
+    private Duration deadline = Duration.ofSeconds(60);
+
+    @Option(names = "--cut-off-clients", description = "upgrade even if clients of the previous version are running")
+    private boolean cutOffClients;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        PrintWriter out = spec.commandLine().getOut();
+        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        ClusterFile file = cluster.read();
+        MembersCalls members = new MembersCalls(file, cluster.calls(file), deadline, progress::state);
+        int present = members.look().path("level").asInt(0);
+        List<ServiceState> services = read(file).services();
+        List<ServiceState> silent = services.stream().filter(service -> service.highestLevel() == 0).toList();
+        if (!silent.isEmpty()) {
+            throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: the protocol level that " + names(silent)
+                    + " can speak is not known; 'synod status' says whether it runs");
+        }
+        int highest = services.stream().mapToInt(ServiceState::highestLevel).max().orElse(0);
+        List<ServiceState> old = services.stream().filter(service -> service.highestLevel() < highest).toList();
+        if (!old.isEmpty()) {
+            throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: " + names(old)
+                    + " must be of the new version first, which speaks protocol level " + highest);
+        }
+        if (highest > present) {
+            List<String> cutOff = olderClients(services, highest);
+            members.change(Map.of("level", highest));
+            progress.clear();
+            cutOff.forEach(client -> out.println("the client at " + client + " is cut off"));
+        }
+        out.println("all speak protocol level " + highest + (highest > present ? " now" : " already"));
+        out.flush();
+        return ExitStatus.OK.code();
+    }
+
+    /** Returns the addresses of the running clients that a level cuts off; refuses if the operator has not allowed that. */
+    private List<String> olderClients(List<ServiceState> services, int level) {
+        List<String> clients =
+                services.stream().flatMap(service -> service.olderClients().stream()).distinct().sorted().toList();
+        if (!clients.isEmpty() && !cutOffClients) {
+            throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: protocol level " + level
+                    + " would cut off the " + (clients.size() == 1 ? "client" : "clients") + " at UDP "
+                    + String.join(", ", clients) + "; upgrade the library there first, or add --cut-off-clients");
+        }
+        return clients;
+    }
+
+    private ClusterState read(ClusterFile file) {
+        LocalServices http = new LocalServices(cluster.calls(file), ANSWER_MAX);
+        if (cluster.isElsewhere()) {
+            ClusterState state = ClusterState.read(http.roster(file), http);
+            // The members report every older client that runs, so a stopped client-service does not block the upgrade.
+            return new ClusterState(state.services().stream()
+                    .filter(service -> service.name().type() != NodeType.CLIENT || service.runs()).toList(),
+                    state.quorums(), state.former());
+        }
+        DataDirectory directory = DataDirectory.of(cluster.directory());
+        return ClusterState.read(directory, directory.requirePlan(), http);
+    }
+
+    private static String names(List<ServiceState> services) {
+        return services.stream().map(service -> service.name().toString()).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,145 @@
+package io.synod.cli.status;
+
+import io.synod.cli.cluster.ServiceName;
+import io.synod.cli.keys.RotationProgress;
+import io.synod.protocol.NodeType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The remarks below the table of processes: complaints, keys, and learners that trims wait for or leave out. */
+final class ClusterNotes {
+
+    private final List<ServiceState> services;
+
+    ClusterNotes(List<ServiceState> services) {
+        this.services = services;
+    }
+
+    /** Returns one sentence for each remark. */
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        for (ServiceState service : services) {
+            service.report().complaints().forEach(complaint -> lines.add(service.name() + " " + complaint));
+        }
+        addUnlessNull(lines, strayed());
+        addUnlessNull(lines, sealing());
+        addUnlessNull(lines, rotation());
+        addUnlessNull(lines, trimHeldUp());
+        Set<Integer> excluded = excludedLearners();
+        excluded.forEach(learner -> lines.add("acceptors trim without " + learnerNamed(learner) + " until it is back"));
+        Set<Integer> leftOut = new TreeSet<>();
+        services.forEach(service -> leftOut.addAll(service.leftOutLearners()));
+        leftOut.removeAll(excluded);
+        leftOut.forEach(learner -> lines.add(learnerNamed(learner)
+                + " lacks some of what acceptors have trimmed, and must take it from another learner"));
+        return lines;
+    }
+
+    private static void addUnlessNull(List<String> lines, @Nullable String line) {
+        if (line != null) {
+            lines.add(line);
+        }
+    }
+
+    /** Names the members that have lost their stores and cannot find that out, because members have changed; null if none has. */
+    private @Nullable String strayed() {
+        List<String> strayed = services.stream()
+                .filter(service -> service.report().isForming() && service.membership() == 0)
+                .map(service -> service.name().toString()).toList();
+        return strayed.isEmpty() || services.stream().noneMatch(service -> service.membership() > 1) ? null
+                : "without a store, and configured with former members: " + String.join(", ", strayed)
+                        + ". Configure the present members there, restart, and rejoin; if too many are lost for that,"
+                        + " ./synod recover begins a new log";
+    }
+
+    /** Says whether datagrams are sealed, and with which keys; null if no process says so. */
+    private @Nullable String sealing() {
+        TreeMap<Integer, List<String>> senders = new TreeMap<>();
+        for (ServiceState service : services) {
+            if (service.key() >= 0) {
+                senders.computeIfAbsent(service.key(), _ -> new ArrayList<>()).add(service.name().toString());
+            }
+        }
+        if (senders.size() > 1) {
+            return "datagrams are sealed with different keys: " + senders.entrySet().stream()
+                    .map(sender -> keyName(sender.getKey()) + " by " + String.join(" ", sender.getValue()))
+                    .collect(Collectors.joining(", "));
+        }
+        if (senders.isEmpty()) {
+            return null;
+        }
+        return senders.firstKey() == 0
+                ? "datagrams are in plain text, because the cluster has no key (docs/keys-and-tokens.md)"
+                : "datagrams are sealed with " + keyName(senders.firstKey());
+    }
+
+    /**
+     * Describes the progress of a key rotation, and names the processes whose keys are unknown; null if no rotation is
+     * under way.
+     */
+    private @Nullable String rotation() {
+        String progress = RotationProgress.of(services.stream().filter(service -> service.key() > 0)
+                .map(service -> new RotationProgress.Keys(service.report().name(), service.key(),
+                        service.acceptedKeys()))
+                .toList());
+        List<String> unknown =
+                services.stream().filter(service -> service.key() < 0).map(service -> service.report().name()).toList();
+        return progress == null || unknown.isEmpty() ? progress
+                : progress + "; the keys of " + String.join(", ", unknown) + " are not known";
+    }
+
+    private static String keyName(int id) {
+        return id == 0 ? "no key" : "key " + id;
+    }
+
+    /** Names the learners that keep acceptors from a requested trim; null if there are none. */
+    private @Nullable String trimHeldUp() {
+        long asked = services.stream().mapToLong(ServiceState::trimAsked).max().orElse(0);
+        long trimmed = services.stream().mapToLong(ServiceState::trimmed).max().orElse(0);
+        List<Long> held = new ArrayList<>();
+        for (ServiceState service : services) {
+            List<Long> told = service.heldByLearners();
+            for (int learner = 0; learner < told.size(); learner++) {
+                if (learner == held.size()) {
+                    held.add(0L);
+                }
+                held.set(learner, Math.max(held.get(learner), told.get(learner)));
+            }
+        }
+        Set<Integer> excluded = excludedLearners();
+        List<String> late = new ArrayList<>();
+        for (int learner = 0; learner < held.size(); learner++) {
+            if (held.get(learner) < asked && !excluded.contains(learner)) {
+                late.add(learnerNamed(learner) + ", which holds up to " + held.get(learner));
+            }
+        }
+        return asked <= trimmed || late.isEmpty()
+                ? null
+                : "the trim up to instance " + asked + " waits for " + String.join("; ", late);
+    }
+
+    /** The learners that no acceptor waits for when it trims. */
+    private Set<Integer> excludedLearners() {
+        Set<Integer> excluded = null;
+        for (ServiceState service : services) {
+            if (!service.heldByLearners().isEmpty()) {
+                if (excluded == null) {
+                    excluded = service.excludedLearners();
+                } else {
+                    excluded.retainAll(service.excludedLearners());
+                }
+            }
+        }
+        return excluded == null ? Set.of() : excluded;
+    }
+
+    private ServiceName learnerNamed(int id) {
+        boolean replicas = services.stream().anyMatch(service -> service.name().type() == NodeType.REPLICA);
+        return new ServiceName(replicas ? NodeType.REPLICA : NodeType.LEARNER, id);
+    }
+}

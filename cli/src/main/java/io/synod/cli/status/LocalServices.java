@@ -1,0 +1,119 @@
+package io.synod.cli.status;
+
+import io.synod.cli.cluster.ClusterPlan;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Pause;
+import io.synod.cli.shared.Rest;
+import io.synod.cli.shared.Roster;
+import io.synod.cli.shared.Surveys;
+import io.synod.cluster.ClusterFile;
+import io.synod.cluster.ServiceCalls;
+import io.synod.health.Survey;
+import io.synod.udp.PeerAddress;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Asks services for their state over HTTP. A service on this host is named by its port, and any other service by its
+ * address. A service that does not answer in time counts as silent.
+ */
+public final class LocalServices {
+
+    private static final int FORBIDDEN = 403;
+    private static final String READINESS = "/actuator/health/readiness";
+
+    private final ServiceCalls calls;
+    private final Duration wait;
+
+    /** @param wait how long to wait for an answer */
+    public LocalServices(ServiceCalls calls, Duration wait) {
+        this.calls = calls;
+        this.wait = wait;
+    }
+
+    /** Gets a path of a service; null if nobody answers there in time. */
+    public Rest.@Nullable Answer get(int port, String path) {
+        try {
+            return rest(port).get(path, wait);
+        } catch (IOException _) {
+            return null;
+        }
+    }
+
+    /** Posts JSON to a path of a service; returns null if nobody answers there in time. */
+    public Rest.@Nullable Answer post(int port, String path, String json) {
+        try {
+            return rest(port).post(path, json, wait);
+        } catch (IOException _) {
+            return null;
+        }
+    }
+
+    public static PeerAddress here(int port) {
+        return new PeerAddress(ClusterPlan.HOST, port);
+    }
+
+    private Rest rest(int port) {
+        return new Rest("the service", here(port), calls);
+    }
+
+    /**
+     * Asks services for their views and whether they are ready, and returns the answers in the same order.
+     *
+     * @throws CommandFailure if a service asks for another token
+     */
+    public List<Survey.Answer<JsonNode>> survey(List<PeerAddress> services) {
+        List<Survey.Answer<JsonNode>> answers;
+        try {
+            answers = Surveys.of(calls, wait).ask(services);
+        } catch (InterruptedException _) {
+            throw Pause.interrupted();
+        }
+        for (int i = 0; i < answers.size(); i++) {
+            requireToken(services.get(i), answers.get(i));
+        }
+        return answers;
+    }
+
+    /**
+     * Finds the present members of a cluster, and asks each for its view.
+     *
+     * @throws CommandFailure if a member asks for another token, or if only a cluster of another name answers
+     */
+    public Roster roster(ClusterFile cluster) {
+        Roster roster = Roster.survey(cluster, calls, wait);
+        roster.members().forEach(member -> requireToken(member.http(), member.answer()));
+        return roster.isOfAnotherCluster() ? roster.requireReached() : roster;
+    }
+
+    private static void requireToken(PeerAddress service, Survey.Answer<JsonNode> answer) {
+        if (answer.wantsToken()) {
+            throw new CommandFailure(ExitStatus.REFUSED, "the service at " + service + " asks for "
+                    + (answer.status() == FORBIDDEN ? "another" : "a") + " token; " + ServiceCalls.TOKEN_FILE
+                    + " must name a file with a token of the role reader");
+        }
+    }
+
+    /** Returns the view of the service at a port; null if it gives none. It fails as {@link #survey} does. */
+    public @Nullable JsonNode paxos(int port) {
+        return survey(List.of(here(port))).getFirst().view();
+    }
+
+    /** Returns whether the service at a port says that it is ready. */
+    boolean isReady(int port) {
+        Rest.Answer answer = get(port, READINESS);
+        return answer != null && answer.isOk();
+    }
+
+    /** Returns whether the service at a port is ready, or reports that it was removed and will not become ready. */
+    public boolean hasStarted(int port) {
+        Rest.Answer answer = get(port, READINESS);
+        return answer != null && (answer.isOk()
+                || answer.body().path("components").path("removal").path("status").asString("")
+                        .equals("OUT_OF_SERVICE"));
+    }
+}

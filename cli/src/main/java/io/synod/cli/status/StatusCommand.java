@@ -1,0 +1,192 @@
+package io.synod.cli.status;
+
+import io.synod.cli.cluster.ClusterPlan;
+import io.synod.cli.cluster.DataDirectory;
+import io.synod.cli.cluster.DataOption;
+import io.synod.cli.shared.ClusterOption;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.Durations;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.OutputFormat;
+import io.synod.cli.shared.Pause;
+import io.synod.cluster.ClusterFile;
+import io.synod.cluster.Ranges;
+import io.synod.health.Verdict;
+import java.io.Console;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code synod status}: shows the cluster's health, and the state of each process. */
+@Command(name = "status", description = {
+        "Shows the cluster's health, what to do about any problem, and the state of each process.",
+        "For each process it shows which proposer leads, and the instance up to which the process knows the log to be "
+                + "decided. For a learner, that is the last delivered instance. For an acceptor it also shows the "
+                + "number of stored instances.",
+        "The exit status is 0 if there is a leader and all processes run and do their work, even if a learner is "
+                + "behind. It is 5 if no process runs or answers, and 1 otherwise. With --ready it is 0 if the "
+                + "cluster takes values, and 1 if not."
+})
+public final class StatusCommand implements Callable<Integer> {
+
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
+    /** The time between the two surveys from which the throughput is computed. */
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+    private static final String HOME = "\u001b[H";
+    private static final String ERASE_TO_END_OF_LINE = "\u001b[K";
+    private static final String ERASE_BELOW = "\u001b[J";
+
+    @Mixin
+    private final DataOption data = new DataOption();
+
+    @Option(names = "--cluster", paramLabel = "FILE",
+            description = "a file that names one or more members of a cluster started elsewhere")
+    private @Nullable Path file;
+
+    @Option(names = "--token-file", paramLabel = "FILE",
+            description = "the file with the token for HTTP requests (environment: SYNOD_TOKEN_FILE)")
+    private @Nullable Path tokenFile;
+
+    @Option(names = "--format", paramLabel = "text|json", defaultValue = "text",
+            description = "the output format; json prints one object per line (default: text)")
+    private OutputFormat format = OutputFormat.TEXT;
+
+    @Option(names = {"-w", "--watch"}, paramLabel = "TIME", arity = "0..1", fallbackValue = "2s",
+            converter = Durations.class, description = "refresh at this interval (2s if left out), until interrupted")
+    private @Nullable Duration watch;
+
+    @Option(names = "--ready", description = "only report whether the cluster takes values")
+    private boolean ready;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
+    private CommandSpec spec;
+
+    private List<String> remarks = List.of();
+
+    @Override
+    public Integer call() {
+        if (ready) {
+            if (watch != null) {
+                throw new CommandFailure(ExitStatus.USAGE, "--ready checks only once, so leave --watch out");
+            }
+            return tellWhetherReady().code();
+        }
+        Supplier<ClusterState> look = look();
+        Duration pause = watch;
+        if (pause != null) {
+            return watch(look, Ranges.positive("--watch", pause)).code();
+        }
+        ClusterState before = look.get();
+        ClusterState now = before;
+        if (before.report().takesValues()) {
+            Pause.millis(BETWEEN_LOOKS.toMillis());
+            now = look.get();
+        }
+        print(now, before, spec.commandLine().getOut());
+        if (!now.report().anyRuns()) {
+            return ExitStatus.UNREACHABLE.code();
+        }
+        return (now.report().isHealthy() ? ExitStatus.OK : ExitStatus.FAILED).code();
+    }
+
+    /** Returns a function that surveys the cluster that the options name. */
+    private Supplier<ClusterState> look() {
+        Path elsewhere = file;
+        if (elsewhere != null) {
+            if (spec.commandLine().getParseResult().hasMatchedOption("--data")) {
+                throw new CommandFailure(ExitStatus.USAGE,
+                        "--data and --cluster both select a cluster; give only one of them");
+            }
+            ClusterFile cluster = ClusterOption.readElsewhere(elsewhere);
+            DistantCluster distant =
+                    new DistantCluster(cluster, new LocalServices(cluster.calls(tokenFile), ANSWER_MAX));
+            remarks = distant.remarks();
+            return distant::look;
+        }
+        DataDirectory directory = data.directory();
+        ClusterPlan plan = directory.requirePlan();
+        LocalServices http = new LocalServices(directory.calls(tokenFile), ANSWER_MAX);
+        return () -> {
+            ClusterState state = ClusterState.read(directory, plan, http);
+            return state.lacksMembers() ? state.withMembersOf(http.roster(ClusterFile.read(directory.planFile())))
+                    : state;
+        };
+    }
+
+    private ExitStatus tellWhetherReady() {
+        PrintWriter out = spec.commandLine().getOut();
+        try {
+            ClusterState state = look().get();
+            Verdict verdict = Verdict.of(state.report(), null);
+            out.println(format == OutputFormat.JSON ? StatusJson.of(state, verdict, null, remarks)
+                    : hint(verdict.toString()));
+            out.flush();
+            return state.report().takesValues() ? ExitStatus.OK : ExitStatus.FAILED;
+        } catch (CommandFailure e) {
+            // The absence of a local cluster is a valid result of this command.
+            throw e.status() == ExitStatus.UNREACHABLE ? new CommandFailure(ExitStatus.FAILED, "" + e.getMessage(), e)
+                    : e;
+        }
+    }
+
+    private ExitStatus watch(Supplier<ClusterState> look, Duration pause) {
+        PrintWriter out = spec.commandLine().getOut();
+        boolean rewrite = format == OutputFormat.TEXT && isAtATerminal();
+        ClusterState before = null;
+        if (rewrite) {
+            out.print(HOME + ERASE_BELOW);
+        }
+        while (!out.checkError()) {
+            ClusterState now = look.get();
+            StringWriter text = new StringWriter();
+            print(now, before, new PrintWriter(text));
+            out.print(rewrite
+                    ? HOME + text.toString().replace("\n", ERASE_TO_END_OF_LINE + "\n") + ERASE_BELOW
+                    : text + (format == OutputFormat.TEXT ? System.lineSeparator() : ""));
+            out.flush();
+            before = now;
+            Pause.millis(pause.toMillis());
+        }
+        return ExitStatus.OUTPUT_CLOSED;
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // from Java 25 on it is null again where there is no terminal
+    private static boolean isAtATerminal() {
+        Console console = System.console();
+        return console != null && console.isTerminal();
+    }
+
+    private void print(ClusterState now, @Nullable ClusterState before, PrintWriter out) {
+        Verdict verdict = Verdict.of(now.report(), before == null ? null : before.report());
+        Throughput throughput = before == null ? null : Throughput.between(before, now);
+        if (format == OutputFormat.JSON) {
+            out.println(StatusJson.of(now, verdict, throughput, remarks));
+        } else {
+            out.println(hint(verdict.toString()));
+            if (throughput != null) {
+                out.println(throughput);
+            }
+            StringWriter table = new StringWriter();
+            now.print(new PrintWriter(table));
+            out.print(hint(table.toString()));
+            remarks.forEach(out::println);
+        }
+        out.flush();
+    }
+
+    /** Adds this command's options for the cluster to the commands that a text suggests. */
+    private String hint(String text) {
+        return file == null ? data.hint(text) : ClusterOption.hint(text, file);
+    }
+}

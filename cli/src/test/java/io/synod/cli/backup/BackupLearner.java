@@ -1,0 +1,108 @@
+package io.synod.cli.backup;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Answers at {@code /actuator/backup} as a learner does, with files that are short texts. */
+final class BackupLearner implements AutoCloseable {
+
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final String ENDPOINT = "/actuator/backup";
+
+    /** What the next copy will have, by path. */
+    final Map<String, String> files = new ConcurrentHashMap<>();
+    /** The copies that have not been dropped, by name. */
+    final Map<String, Map<String, String>> copies = new ConcurrentHashMap<>();
+    final List<String> fetched = new CopyOnWriteArrayList<>();
+    volatile String continues = "00000000000000aa:100";
+    volatile long first = 1;
+    /** Whether it lists checksums and the first instance, as earlier builds do not. */
+    volatile boolean checks = true;
+    /** Is given each file's content before it is sent. */
+    volatile UnaryOperator<String> sending = UnaryOperator.identity();
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final HttpServer server;
+
+    BackupLearner() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext(ENDPOINT, this::answer);
+        server.setExecutor(threads);
+        server.start();
+    }
+
+    int port() {
+        return server.getAddress().getPort();
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        String body = exchange.getRequestMethod().equals("POST")
+                ? post(JSON.readTree(exchange.getRequestBody().readAllBytes()))
+                : get(exchange);
+        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+        exchange.sendResponseHeaders(body.isEmpty() ? 404 : 200, body.isEmpty() ? -1 : bytes.length);
+        exchange.getResponseBody().write(bytes);
+        exchange.close();
+    }
+
+    private String get(HttpExchange exchange) {
+        String name = Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), "").replace("copy=", "");
+        String path = exchange.getRequestURI().getPath().substring(ENDPOINT.length() + 1);
+        fetched.add(path);
+        return sending.apply(copies.getOrDefault(name, Map.of()).getOrDefault(path, ""));
+    }
+
+    private String post(JsonNode request) {
+        String name = request.path("copy").asString("");
+        if (request.has("drop")) {
+            copies.remove(name);
+            return "{}";
+        }
+        Map<String, String> copy = Map.copyOf(files);
+        copies.put(name, copy);
+        ObjectNode answer =
+                JSON.createObjectNode().put("cluster", "orders").put("learner", 0).put("continues", continues);
+        ArrayNode listed = answer.putArray("files");
+        copy.forEach((path, content) -> {
+            ObjectNode file = listed.addObject().put("path", path).put("bytes", content.length());
+            if (checks) {
+                file.put("sha256", sha256(content));
+            }
+        });
+        return (checks ? answer.put("first", first) : answer).toString();
+    }
+
+    private static String sha256(String content) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(content.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}
