@@ -2,6 +2,7 @@ package io.synod.learner;
 
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.role.Deterministic;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The caller reports what has happened, and then calls {@link #step}. It also calls {@code step} a few times a
  * second.
  */
+@Deterministic
 public final class CheckpointExchange {
 
     /** A peer's newest checkpoint of a name. */

@@ -2,6 +2,7 @@ package io.synod.learner;
 
 import io.synod.learner.CheckpointExchange.Offer;
 import io.synod.protocol.LogId;
+import io.synod.role.Deterministic;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * What a {@link CheckpointExchange} knows of one other learner, and when that learner is asked again. The exchange
  * begins a new <i>survey</i> whenever earlier answers are too old for its purpose.
  */
+@Deterministic
 final class ExchangePeer {
 
     static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);

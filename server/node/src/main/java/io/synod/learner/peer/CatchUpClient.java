@@ -1,11 +1,13 @@
 package io.synod.learner.peer;
 
+import io.synod.catchup.CatchUp;
+import io.synod.catchup.CatchUpEffect;
+import io.synod.catchup.PartVerdict;
 import io.synod.cluster.ServiceCalls;
 import io.synod.learner.CatchUpProgress;
 import io.synod.learner.Learner;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.LogState;
-import io.synod.learner.peer.SnapshotOffers.Offer;
 import io.synod.logging.Logger;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
@@ -13,45 +15,30 @@ import io.synod.runtime.EventLoop;
 import io.synod.runtime.Threads;
 import java.io.IOException;
 import java.net.URI;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Fetches from other learners, on its own thread, the instances that acceptors have trimmed. It takes the log from this
- * learner's position on; if no peer has that part any more, it takes a peer's earliest snapshot and the log after it
- * (rule M23). It continues until this learner is close to the present, and leaves the rest to the acceptors. A peer
- * that fails is asked again after the other peers.
- */
+/** Runs a learner's {@link CatchUp} on a thread of its own, and makes the calls to the other learners. */
 public final class CatchUpClient {
 
     private static final Logger log = Logger.of(CatchUpClient.class);
     private static final long LOOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
-    private static final long ROOM_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** Within this distance of the present the acceptors supply the rest, since they keep more instances. */
-    private static final long NEAR_INSTANCES = 2_048;
+    private static final long FAILURE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** Only this client's thread uses the machine. */
+    private final CatchUp catchUp;
     private final Learner learner;
     private final EventLoop loop;
     private final Supplier<List<URI>> addresses;
-    private final Function<URI, PeerSource> sourceAt;
-    private final Map<URI, PeerSource> sources = new HashMap<>();
-    /** The peers that are being asked. Only this client's thread uses the list. */
-    private List<PeerSource> peers = List.of();
-    private final boolean isDurable;
+    private final Function<String, PeerSource> sourceAt;
     private volatile @Nullable Thread thread;
     private volatile boolean needed;
     private volatile boolean running;
     private volatile boolean busy;
-    private boolean waitingTold;
-    private final Map<URI, String> refusedTold = new HashMap<>();
     private boolean failureTold;
 
     /**
@@ -64,10 +51,10 @@ public final class CatchUpClient {
     public CatchUpClient(Learner learner, EventLoop loop, Supplier<List<URI>> addresses, ServiceCalls calls,
             boolean isDurable, PeerSeals seals, PeerMembership membership) {
         this.learner = learner;
-        this.isDurable = isDurable;
+        this.catchUp = new CatchUp(isDurable);
         this.loop = loop;
         this.addresses = addresses;
-        this.sourceAt = peer -> new PeerSource(peer, calls, seals, membership);
+        this.sourceAt = peer -> new PeerSource(URI.create(peer), calls, seals, membership);
     }
 
     /** Signals that the learner needs a peer. The loop's thread calls it. */
@@ -106,9 +93,12 @@ public final class CatchUpClient {
                 if (needed) {
                     busy = true;
                     needed = false;
-                    catchUp();
-                    busy = false;
+                    catchUp.need();
+                }
+                if (catchUp.isBusy()) {
+                    step();
                 } else {
+                    busy = false;
                     LockSupport.park(this);
                 }
             }
@@ -117,51 +107,28 @@ public final class CatchUpClient {
         }
     }
 
-    private void catchUp() throws InterruptedException {
+    private void step() throws InterruptedException {
         try {
-            catchUpWithPeers();
-            failureTold = false;
+            CatchUpProgress progress = loop.call((now, effects) -> learner.progress(), LOOP_NANOS_MAX);
+            List<String> peers = addresses.get().stream().map(URI::toString).toList();
+            for (CatchUpEffect effect : catchUp.step(progress, peers, System.nanoTime())) {
+                switch (effect) {
+                    case CatchUpEffect.TakeLog(String peer, long from) -> takeLog(peer, from);
+                    case CatchUpEffect.ListSnapshots(String peer) -> listSnapshots(peer);
+                    case CatchUpEffect.TakeSnapshot(String peer, long instance) -> takeSnapshot(peer, instance);
+                    case CatchUpEffect.Wait(long nanos) -> rest(nanos);
+                    case CatchUpEffect.Inform(String text) -> log.info("{}", text);
+                    case CatchUpEffect.Warn(String text) -> log.warn("{}", text);
+                }
+            }
+            failureTold &= catchUp.isBusy();
         } catch (RuntimeException e) {
             if (running && !failureTold) {
                 failureTold = true;
                 log.warn("Catching up from other learners has failed for now, and will be tried again", e);
             }
-            needed = true;
-            rest(RETRY_NANOS);
+            rest(FAILURE_WAIT_NANOS);
         }
-    }
-
-    private void catchUpWithPeers() throws InterruptedException {
-        CatchUpProgress before = progress();
-        long begunNanos = System.nanoTime();
-        int restored = 0;
-        while (running && isFar(progress())) {
-            peers = addresses.get().stream().map(peer -> sources.computeIfAbsent(peer, sourceAt)).toList();
-            List<PeerSource> lacking = new ArrayList<>();
-            if (!takeLog(lacking)) {
-                if (restore(lacking, restored)) {
-                    restored++;
-                } else if (isFar(progress())) {
-                    waitForPeer();
-                }
-            }
-        }
-        CatchUpProgress after = progress();
-        if (after.next() > before.next()) {
-            waitingTold = false;
-            log.info("Took instances {} to {} from other learners in {} ms", before.next(), after.next() - 1,
-                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos));
-        }
-    }
-
-    private void waitForPeer() throws InterruptedException {
-        if (!waitingTold) {
-            waitingTold = true;
-            log.warn("No other learner gives instance {}; the learners that were asked are {} (paxos.learner.peers)",
-                    progress().next(),
-                    peers.stream().map(PeerSource::peer).toList());
-        }
-        rest(RETRY_NANOS);
     }
 
     private void rest(long nanos) throws InterruptedException {
@@ -171,71 +138,16 @@ public final class CatchUpClient {
         }
     }
 
-    private static boolean isFar(CatchUpProgress learned) {
-        return learned.accepted() && (learned.needsPeer() || learned.known() - learned.next() > NEAR_INSTANCES);
-    }
-
-    private CatchUpProgress progress() {
-        return loop.call((now, effects) -> learner.progress(), LOOP_NANOS_MAX);
-    }
-
-    /**
-     * Takes as much of the log as each peer gives, and returns whether the learner advanced.
-     *
-     * @param lacking collects the peers that say that they lack the next instance; a peer that cannot be reached yet is
-     *     left out, since it may have the instance
-     */
-    private boolean takeLog(List<PeerSource> lacking) throws InterruptedException {
-        long from = progress().next();
-        for (PeerSource peer : peers) {
-            CatchUpProgress now = progress();
-            if (isFar(now)) {
-                try {
-                    peer.log(now.next(), this::learn);
-                } catch (PeerSource.RefusedException e) {
-                    tellRefused(peer, e);
-                } catch (PeerSource.NotThereException e) {
-                    lacking.add(peer);
-                    log.debug("{} does not have the log: {}", peer.peer(), e.toString());
-                } catch (IOException e) {
-                    log.debug("{} gives no log: {}", peer.peer(), e.toString());
-                }
-            }
-        }
-        return progress().next() > from;
-    }
-
-    private void tellRefused(PeerSource peer, PeerSource.RefusedException e) {
-        String why = "The log could not be taken from " + peer.peer() + ": " + e.getMessage();
-        if (!why.equals(refusedTold.put(peer.peer(), why))) {
-            log.warn("{}", why);
-        }
-    }
-
-    /** Restores a snapshot from one of the peers that lack the next instance, if the learner still needs a peer. */
-    private boolean restore(List<PeerSource> lacking, int restored) throws InterruptedException {
-        CatchUpProgress now = progress();
-        List<Offer> offers = now.needsPeer() ? SnapshotOffers.of(lacking, now.next()) : List.of();
-        while (!offers.isEmpty()) {
-            // A learner in memory keeps only the newest part of the log, so it takes the newest snapshot.
-            Offer chosen = isDurable ? SnapshotOffers.choose(offers, restored) : offers.getLast();
-            if (restore(chosen)) {
-                return true;
-            }
-            offers = offers.stream().filter(offer -> offer.peer() != chosen.peer()).toList();
-        }
-        return false;
-    }
-
-    private boolean restore(Offer offer) throws InterruptedException {
-        PeerSource peer = offer.peer();
+    private void takeLog(String peer, long from) throws InterruptedException {
         try {
-            LearnerSnapshot snapshot = peer.snapshot(offer.instance());
-            LogState state = learner.read(snapshot);
-            return loop.call((now, effects) -> learner.restore(snapshot, state, effects), LOOP_NANOS_MAX).accepted();
-        } catch (IOException | IllegalArgumentException e) {
-            log.debug("{} gives no snapshot: {}", peer.peer(), e.toString());
-            return false;
+            sourceAt.apply(peer).log(from, this::learn);
+        } catch (PeerSource.RefusedException e) {
+            catchUp.onLogRefused(peer, String.valueOf(e.getMessage()));
+        } catch (PeerSource.NotThereException e) {
+            catchUp.onLogLacking(peer);
+            log.debug("{} does not have the log: {}", peer, e.toString());
+        } catch (IOException e) {
+            log.debug("{} gives no log: {}", peer, e.toString());
         }
     }
 
@@ -243,17 +155,35 @@ public final class CatchUpClient {
         while (true) {
             CatchUpProgress learned = loop.call(
                     (nowNanos, effects) -> learner.learn(logId, first, batches, nowNanos, effects), LOOP_NANOS_MAX);
-            if (!learned.accepted()) {
-                throw new IOException("the data received from instance " + first + " on, of log " + logId
+            switch (PartVerdict.of(learned, first, batches.size())) {
+                case TAKEN -> {
+                    return;
+                }
+                case AGAIN -> rest(PartVerdict.ROOM_WAIT_NANOS);
+                case WRONG -> throw new IOException("the data received from instance " + first + " on, of log " + logId
                         + ", is of another log than this learner's, or differs from what acceptors have decided");
+                case TOO_LATE -> throw new IOException("instance " + learned.next() + " is needed before " + first);
             }
-            if (learned.next() >= first + batches.size()) {
-                return;
+        }
+    }
+
+    private void listSnapshots(String peer) {
+        try {
+            catchUp.onSnapshots(peer, sourceAt.apply(peer).snapshots());
+        } catch (IOException e) {
+            log.debug("{} names no snapshots: {}", peer, e.toString());
+        }
+    }
+
+    private void takeSnapshot(String peer, long instance) throws InterruptedException {
+        try {
+            LearnerSnapshot snapshot = sourceAt.apply(peer).snapshot(instance);
+            LogState state = learner.read(snapshot);
+            if (loop.call((now, effects) -> learner.restore(snapshot, state, effects), LOOP_NANOS_MAX).accepted()) {
+                catchUp.onRestored();
             }
-            if (learned.hasRoom() && learned.next() < first) {
-                throw new IOException("instance " + learned.next() + " is needed before " + first);
-            }
-            rest(ROOM_WAIT_NANOS);
+        } catch (IOException | IllegalArgumentException e) {
+            log.debug("{} gives no snapshot: {}", peer, e.toString());
         }
     }
 }

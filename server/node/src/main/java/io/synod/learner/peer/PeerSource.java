@@ -125,10 +125,6 @@ final class PeerSource {
         this.calls = calls;
     }
 
-    URI peer() {
-        return peer;
-    }
-
     /**
      * Takes as much of the log, from an instance on, as the peer gives in one answer.
      *

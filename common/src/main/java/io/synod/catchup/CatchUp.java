@@ -1,0 +1,208 @@
+package io.synod.catchup;
+
+import io.synod.catchup.CatchUpEffect.TakeSnapshot;
+import io.synod.learner.CatchUpProgress;
+import io.synod.role.Deterministic;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides how a learner gets the instances that acceptors have trimmed from the other learners, its <i>peers</i>. The
+ * learner works in rounds until it is close to the present, and leaves the rest to the acceptors. A round asks each
+ * peer for the log from the learner's position on. If that brings nothing, the learner takes a snapshot from one of the
+ * peers that say that they lack the position (rule M23). If that fails too, the learner waits for a second.
+ *
+ * <p>While the machine {@link #isBusy}, the caller calls {@link #step}, carries out the effects, and reports their
+ * outcomes. A step returns at most one call to a peer, and that call must have ended before the next step. A call
+ * without a report counts as unanswered. Not thread-safe.
+ */
+@Deterministic
+public final class CatchUp {
+
+    static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** Within this distance of the present the acceptors supply the rest, since they keep more instances. */
+    static final long NEAR_INSTANCES = 2_048;
+
+    /** A round goes through the phases from {@code BEGINNING} on in order. Any progress begins the next round. */
+    private enum Phase {
+        IDLE, NEEDED, BEGINNING, TAKING_LOG, LISTING, TAKING_SNAPSHOT, WAITING
+    }
+
+    private final boolean isDurable;
+    private final List<CatchUpEffect> effects = new ArrayList<>();
+    /** The peers that the present phase has not called yet. */
+    private final Queue<String> uncalled = new ArrayDeque<>();
+    /** The peers that say that they lack the next instance. A silent peer is not among them, since it may have it. */
+    private final List<String> lacking = new ArrayList<>();
+    private final List<TakeSnapshot> offers = new ArrayList<>();
+    private final Map<String, String> warnedRefusals = new LinkedHashMap<>();
+    private Phase phase = Phase.IDLE;
+    private long firstNeeded;
+    private long neededNanos;
+    private long firstOfRound;
+    private long waitEndNanos;
+    /** How many snapshots the learner has taken since it was last close to the present. */
+    private int restored;
+    private boolean isWaitWarnedOf;
+
+    /** @param isDurable whether the learner keeps its log on disk */
+    public CatchUp(boolean isDurable) {
+        this.isDurable = isDurable;
+    }
+
+    /** Records that the acceptors can no longer supply the learner's next instance. This ends a wait. */
+    public void need() {
+        if (phase == Phase.IDLE) {
+            phase = Phase.NEEDED;
+        } else if (phase == Phase.WAITING) {
+            phase = Phase.BEGINNING;
+        }
+    }
+
+    /** Returns whether another step is due. */
+    public boolean isBusy() {
+        return phase != Phase.IDLE;
+    }
+
+    /** Records that a peer has answered that it does not have the log that was asked for. */
+    public void onLogLacking(String peer) {
+        lacking.add(peer);
+    }
+
+    /** Records that a peer's log cannot be taken for a reason that only an operator can remove. */
+    public void onLogRefused(String peer, String why) {
+        if (!why.equals(warnedRefusals.put(peer, why))) {
+            effects.add(new CatchUpEffect.Warn("The log could not be taken from " + peer + ": " + why));
+        }
+    }
+
+    /** Takes the instances of a peer's snapshots. A peer that is too old to list its snapshots offers instance 0. */
+    public void onSnapshots(String peer, List<Long> instances) {
+        instances.forEach(instance -> offers.add(new TakeSnapshot(peer, instance)));
+    }
+
+    /** Records that the learner continues from the snapshot that was just taken. */
+    public void onRestored() {
+        restored++;
+        phase = Phase.BEGINNING;
+    }
+
+    /**
+     * Returns what is to be done now.
+     *
+     * @param learner the learner's present progress
+     * @param peers the other learners, in the order in which they are to be asked
+     */
+    public List<CatchUpEffect> step(CatchUpProgress learner, List<String> peers, long nowNanos) {
+        Phase before;
+        do {
+            before = phase;
+            phase = switch (phase) {
+                case IDLE -> Phase.IDLE;
+                case NEEDED -> start(learner, nowNanos);
+                case BEGINNING -> isFar(learner) ? beginRound(learner, peers) : finish(learner, nowNanos);
+                case TAKING_LOG -> takeLog(learner);
+                case LISTING -> list(learner);
+                case TAKING_SNAPSHOT -> offers.isEmpty() ? endRound(learner, peers, nowNanos) : takeSnapshot();
+                case WAITING -> await(nowNanos);
+            };
+        } while (phase != before);
+        List<CatchUpEffect> due = List.copyOf(effects);
+        effects.clear();
+        return due;
+    }
+
+    private static boolean isFar(CatchUpProgress learner) {
+        return learner.accepted() && (learner.needsPeer() || learner.known() - learner.next() > NEAR_INSTANCES);
+    }
+
+    private Phase start(CatchUpProgress learner, long nowNanos) {
+        firstNeeded = learner.next();
+        neededNanos = nowNanos;
+        restored = 0;
+        return Phase.BEGINNING;
+    }
+
+    private Phase finish(CatchUpProgress learner, long nowNanos) {
+        if (learner.next() > firstNeeded) {
+            isWaitWarnedOf = false;
+            effects.add(new CatchUpEffect.Inform("Took instances " + firstNeeded + " to " + (learner.next() - 1)
+                    + " from other learners in " + TimeUnit.NANOSECONDS.toMillis(nowNanos - neededNanos) + " ms"));
+        }
+        return Phase.IDLE;
+    }
+
+    private Phase beginRound(CatchUpProgress learner, List<String> peers) {
+        firstOfRound = learner.next();
+        lacking.clear();
+        offers.clear();
+        uncalled.addAll(peers);
+        return Phase.TAKING_LOG;
+    }
+
+    private Phase takeLog(CatchUpProgress learner) {
+        if (isFar(learner) && !uncalled.isEmpty()) {
+            effects.add(new CatchUpEffect.TakeLog(uncalled.remove(), learner.next()));
+            return Phase.TAKING_LOG;
+        }
+        uncalled.clear();
+        if (learner.next() > firstOfRound) {
+            return Phase.BEGINNING;
+        }
+        if (learner.needsPeer()) {
+            uncalled.addAll(lacking);
+        }
+        return Phase.LISTING;
+    }
+
+    private Phase list(CatchUpProgress learner) {
+        if (!uncalled.isEmpty()) {
+            effects.add(new CatchUpEffect.ListSnapshots(uncalled.remove()));
+            return Phase.LISTING;
+        }
+        offers.removeIf(offer -> offer.instance() != 0 && offer.instance() < learner.next());
+        offers.sort(Comparator.comparingLong(offer -> offer.instance() == 0 ? Long.MAX_VALUE : offer.instance()));
+        return Phase.TAKING_SNAPSHOT;
+    }
+
+    /**
+     * A learner with a disk takes the earliest snapshot, so that no part of the log is lost when the other learners go
+     * (rule M23). Each time that the peers drop the log after the taken snapshot, it takes a snapshot half as far from
+     * the newest. A learner in memory keeps only the newest part of the log, so it takes the newest snapshot.
+     */
+    private Phase takeSnapshot() {
+        int fromEnd = isDurable ? offers.size() >> Math.min(restored, Integer.SIZE - 1) : 1;
+        TakeSnapshot chosen = offers.get(offers.size() - Math.max(1, fromEnd));
+        // If this call fails, the next step tries another peer.
+        offers.removeIf(offer -> offer.peer().equals(chosen.peer()));
+        effects.add(chosen);
+        return Phase.TAKING_SNAPSHOT;
+    }
+
+    private Phase endRound(CatchUpProgress learner, List<String> peers, long nowNanos) {
+        if (!isFar(learner)) {
+            return Phase.BEGINNING;
+        }
+        if (!isWaitWarnedOf) {
+            isWaitWarnedOf = true;
+            effects.add(new CatchUpEffect.Warn("No other learner gives instance " + learner.next()
+                    + "; the learners that were asked are " + peers + " (paxos.learner.peers)"));
+        }
+        waitEndNanos = nowNanos + RETRY_NANOS;
+        return Phase.WAITING;
+    }
+
+    private Phase await(long nowNanos) {
+        if (nowNanos - waitEndNanos >= 0) {
+            return Phase.BEGINNING;
+        }
+        effects.add(new CatchUpEffect.Wait(waitEndNanos - nowNanos));
+        return Phase.WAITING;
+    }
+}
