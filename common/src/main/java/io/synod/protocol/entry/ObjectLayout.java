@@ -32,6 +32,9 @@ public final class ObjectLayout {
     /** The size of a checkpoint's header. A checkpoint that has only the header says that the object was deleted. */
     public static final int HEADER_BYTES = 1 + Integer.BYTES;
 
+    /** How many of a checkpoint's first bytes {@link #deletedBefore} needs. */
+    public static final int START_BYTES = HEADER_BYTES + Long.BYTES;
+
     /**
      * The prefix of every log value that belongs to a replicated object. The prefix was drawn at random, so that no
      * value of an application begins with it by accident. Its last byte is the version of the format that follows.
@@ -145,6 +148,21 @@ public final class ObjectLayout {
     public static byte[] checkpointOf(byte[] snapshot) {
         return ByteBuffer.allocate(HEADER_BYTES + snapshot.length).put(FORMAT).putInt(snapshot.length).put(snapshot)
                 .array();
+    }
+
+    /**
+     * Returns the instance before which a checkpoint declares all states of its object deleted; 0 unless the checkpoint
+     * holds an empty snapshot. Values after an empty snapshot belong to a new object of the same name.
+     *
+     * @param instance the checkpoint's instance
+     * @param start the checkpoint's first {@link #START_BYTES} bytes, or all of its bytes if it is shorter
+     */
+    public static long deletedBefore(String name, long instance, byte[] start) {
+        ByteBuffer in = ByteBuffer.wrap(start);
+        if (!name.startsWith(SNAPSHOTS) || start.length < HEADER_BYTES || in.get() != FORMAT || in.getInt() != 0) {
+            return 0;
+        }
+        return in.remaining() < Long.BYTES ? instance : Math.min(instance, in.getLong());
     }
 
     /**
