@@ -6,10 +6,14 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.membership.Continuation;
+import io.synod.retention.CheckpointCatalog;
+import io.synod.retention.CheckpointCatalog.Entry;
+import io.synod.retention.ObjectTails;
 import io.synod.runtime.StoreUnusableException;
 import io.synod.storage.StoreFiles;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -17,18 +21,16 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -39,15 +41,15 @@ import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores applications' checkpoints, and keeps the newest few of each name. Each checkpoint is one file, which appears
- * whole or not at all. The file's name has the instance and the checkpoint's name (in hexadecimal digits, since a name
- * may be any text).
+ * Stores the checkpoints that a {@link CheckpointCatalog} accepts. Each checkpoint is one file, which appears whole or
+ * not at all. The file's name has the instance and the checkpoint's name (in hexadecimal digits, since a name may be
+ * any text).
  *
  * <p>A file holds, with sizes in bytes: format 4, instance 8, log 8, time 8, the state's length 4 and bytes
  * ({@link LearnerSnapshot}), a CRC-32C of all preceding bytes 8; then the application's bytes, their number 8, and a
  * CRC-32C of all preceding bytes 8.
  *
- * <p>A checkpoint of another log is ignored unless this log took it over, and is deleted first. Thread-safe.
+ * <p>Thread-safe.
  */
 public final class CheckpointStore {
 
@@ -64,30 +66,16 @@ public final class CheckpointStore {
     /** The store checks for room before each stretch of this many bytes. */
     private static final int ROOM_BYTES = 1 << 20;
 
-    private record Key(long instance, String name) implements Comparable<Key> {
-        static Key of(Checkpoint checkpoint) {
-            return new Key(checkpoint.instance(), checkpoint.name());
-        }
-
-        @Override
-        public int compareTo(Key other) {
-            int order = Long.compare(instance, other.instance);
-            return order == 0 ? name.compareTo(other.name) : order;
-        }
-    }
-
-    /** The part of a file that precedes the application's bytes. */
-    private record Head(Checkpoint checkpoint, LearnerSnapshot state) {}
+    /** The part of a file that precedes the application's bytes, and what the first of those bytes say. */
+    private record Head(Entry<Checkpoint> entry, LearnerSnapshot state) {}
 
     private final Path directory;
-    private final int kept;
     private final Supplier<LogId> logId;
-    private final @Nullable Continuation continuation;
     private final LongSupplier room;
     private final LongSupplier wallMillis;
     /** Numbers the files of checkpoints that are being written. */
     private final AtomicLong forming = new AtomicLong();
-    private final ConcurrentSkipListMap<Key, Checkpoint> checkpoints = new ConcurrentSkipListMap<>();
+    private volatile CheckpointCatalog<Checkpoint> catalog;
 
     /**
      * Opens a directory, creating it if it is missing, and deletes the files that an earlier process did not finish.
@@ -102,19 +90,17 @@ public final class CheckpointStore {
      */
     public CheckpointStore(Path directory, int kept, Supplier<LogId> logId, LongSupplier room,
             LongSupplier wallMillis, @Nullable Continuation continuation) {
-        this.continuation = continuation;
         this.directory = directory;
-        this.kept = kept;
         this.logId = logId;
         this.room = room;
         this.wallMillis = wallMillis;
+        List<Entry<Checkpoint>> found = new ArrayList<>();
         try {
             Files.createDirectories(directory);
             try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.toList()) {
                     if (file.toString().endsWith(SUFFIX)) {
-                        Checkpoint found = head(file).checkpoint();
-                        checkpoints.put(Key.of(found), found);
+                        found.add(head(file).entry());
                     } else {
                         Files.delete(file);
                     }
@@ -124,6 +110,7 @@ public final class CheckpointStore {
             throw new StoreUnusableException("the checkpoints in " + directory + " cannot be used: " + e.getMessage()
                     + "; move what is damaged elsewhere", e);
         }
+        catalog = new CheckpointCatalog<>(kept, continuation, found);
     }
 
     /** Reads the part of a file that precedes the application's bytes, and verifies its checksum. */
@@ -141,11 +128,17 @@ public final class CheckpointStore {
             }
             Bytes state = Bytes.wrap(in.readNBytes(length));
             requireSame(file, crc.getValue(), in.readLong());
-            return new Head(new Checkpoint(nameOf(file), instance, logId, time, bytes),
+            byte[] start = in.readNBytes((int) Math.min(bytes, ObjectLayout.START_BYTES));
+            return new Head(entry(new Checkpoint(nameOf(file), instance, logId, time, bytes), start),
                     new LearnerSnapshot(instance, logId, state));
         } catch (EOFException e) {
             throw new IOException(file + " is cut short", e);
         }
+    }
+
+    private static Entry<Checkpoint> entry(Checkpoint checkpoint, byte[] start) {
+        return new Entry<>(checkpoint.name(), checkpoint.instance(), checkpoint.logId(),
+                ObjectLayout.deletedBefore(checkpoint.name(), checkpoint.instance(), start), checkpoint);
     }
 
     private static DataInputStream open(Path file, CRC32C crc) throws IOException {
@@ -191,8 +184,11 @@ public final class CheckpointStore {
         requireKept(name, state.instance());
         Path file = directory.resolve("forming-" + forming.incrementAndGet());
         try {
-            Checkpoint stored = write(file, name, state, application);
-            place(file, stored);
+            PushbackInputStream in = new PushbackInputStream(application, ObjectLayout.START_BYTES);
+            byte[] start = in.readNBytes(ObjectLayout.START_BYTES);
+            in.unread(start);
+            Checkpoint stored = write(file, name, state, in);
+            place(file, entry(stored, start));
             return stored;
         } finally {
             Files.deleteIfExists(file);
@@ -200,11 +196,25 @@ public final class CheckpointStore {
     }
 
     /**
-     * Stores a checkpoint that has the bytes of an earlier one, followed by more.
+     * Stores the next checkpoint of an object. Does nothing if a newer checkpoint has taken the place of the tail's
+     * base meanwhile.
      *
-     * @throws IOException if the earlier checkpoint is gone or damaged, or the new one cannot be written
+     * @param state the log's state at the last instance that the tail includes
+     * @throws IOException if the base is damaged, or the new checkpoint cannot be written
      */
-    public void extend(Checkpoint earlier, LearnerSnapshot state, byte[] more) throws IOException {
+    public void append(ObjectTails.Tail tail, LearnerSnapshot state) throws IOException {
+        Checkpoint base = newest(tail.base().name());
+        if (base == null || base.instance() != tail.base().instance()) {
+            return;
+        }
+        if (tail.keepsBase()) {
+            extend(base, state, tail.bytes().toByteArray());
+        } else {
+            put(base.name(), state, new ByteArrayInputStream(tail.bytes().toByteArray()));
+        }
+    }
+
+    private void extend(Checkpoint earlier, LearnerSnapshot state, byte[] more) throws IOException {
         Path copy = directory.resolve("forming-" + forming.incrementAndGet());
         try {
             requireRoom(2 * earlier.bytes() + more.length);
@@ -227,22 +237,17 @@ public final class CheckpointStore {
      *     the name's object was deleted later
      */
     public void requireKept(String name, long instance) throws CheckpointRefusedException {
-        if (of(name).anyMatch(other -> other.instance() > instance && isDeletion(other))) {
-            throw new CheckpointRefusedException(Reason.OUTDATED,
-                    "a checkpoint at instance " + instance + " holds an object that was deleted since");
-        }
-        if (of(name).filter(other -> other.instance() > instance).count() >= kept) {
-            throw new CheckpointRefusedException(Reason.OUTDATED, "a checkpoint at instance " + instance
-                    + " would be deleted at once: only the newest " + kept
-                    + " checkpoints are kept, and that many newer ones exist");
+        String refusal = catalog.refusal(logId.get(), name, instance);
+        if (refusal != null) {
+            throw new CheckpointRefusedException(Reason.OUTDATED, refusal);
         }
     }
 
     private Checkpoint write(Path file, String name, LearnerSnapshot state, InputStream application)
             throws IOException {
         // Checkpoints of one name and instance are told apart by their time, so a replacement gets a later time.
-        Checkpoint replaced = checkpoints.get(new Key(state.instance(), name));
-        long time = Math.max(wallMillis.getAsLong(), replaced == null ? 0 : replaced.timeMillis() + 1);
+        Entry<Checkpoint> replaced = catalog.replacedBy(name, state.instance());
+        long time = Math.max(wallMillis.getAsLong(), replaced == null ? 0 : replaced.contents().timeMillis() + 1);
         requireRoom(state.length());
         try (FileOutputStream target = new FileOutputStream(file.toFile())) {
             CheckedOutputStream checked =
@@ -286,36 +291,23 @@ public final class CheckpointStore {
         }
     }
 
-    private synchronized void place(Path file, Checkpoint stored) throws IOException {
+    private synchronized void place(Path file, Entry<Checkpoint> stored) throws IOException {
         // Newer checkpoints may have been stored while this one was written.
         requireKept(stored.name(), stored.instance());
         StoreFiles.move(file, file(stored.name(), stored.instance()));
-        checkpoints.put(Key.of(stored), stored);
-        List<Checkpoint> ofName = checkpoints.values().stream().filter(other -> other.name().equals(stored.name()))
-                .sorted(Comparator.comparing(other -> other.logId().equals(stored.logId()))).toList();
-        // The earlier states of an object that was deleted go at once.
-        int gones = Math.max(ofName.size() - kept, isDeletion(stored) ? ofName.indexOf(stored) : 0);
-        for (Checkpoint gone : ofName.subList(0, gones)) {
-            checkpoints.remove(Key.of(gone));
+        CheckpointCatalog.Added<Checkpoint> added = catalog.add(stored);
+        catalog = added.catalog();
+        for (Entry<Checkpoint> gone : added.dropped()) {
             Files.deleteIfExists(file(gone.name(), gone.instance()));
         }
     }
 
-    private static boolean isDeletion(Checkpoint checkpoint) {
-        return checkpoint.name().startsWith(ObjectLayout.SNAPSHOTS) && checkpoint.bytes() == ObjectLayout.HEADER_BYTES;
-    }
-
     private Stream<Checkpoint> ofLog() {
-        LogId own = logId.get();
-        // A learner has the former log's id until acceptors name the new log, so that id alone proves nothing.
-        return checkpoints.values().stream()
-                .filter(checkpoint -> continuation != null && continuation.ends(checkpoint.logId())
-                        ? checkpoint.instance() <= continuation.lastOf(checkpoint.logId())
-                        : checkpoint.logId().equals(own));
+        return catalog.all(logId.get()).stream().map(Entry::contents);
     }
 
     private Stream<Checkpoint> of(String name) {
-        return ofLog().filter(checkpoint -> checkpoint.name().equals(name));
+        return catalog.all(logId.get(), name).stream().map(Entry::contents);
     }
 
     /** The checkpoints of all names, the oldest first. */
@@ -335,9 +327,7 @@ public final class CheckpointStore {
 
     /** The newest checkpoint of each name, the oldest first. */
     public List<Checkpoint> newestOfEach() {
-        Map<String, Checkpoint> newest = new HashMap<>();
-        ofLog().forEach(checkpoint -> newest.put(checkpoint.name(), checkpoint));
-        return newest.values().stream().sorted(Comparator.comparing(Key::of)).toList();
+        return catalog.newestOfEach(logId.get()).stream().map(Entry::contents).toList();
     }
 
     /**
@@ -395,7 +385,7 @@ public final class CheckpointStore {
      * @throws IOException if the file cannot be read, or is damaged
      */
     static void requireReadable(Path file) throws IOException {
-        writeTo(file, head(file).checkpoint(), OutputStream.nullOutputStream());
+        writeTo(file, head(file).entry().contents(), OutputStream.nullOutputStream());
     }
 
     private static void writeTo(Path file, Checkpoint checkpoint, OutputStream target) throws IOException {

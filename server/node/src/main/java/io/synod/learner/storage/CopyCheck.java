@@ -40,7 +40,7 @@ public final class CopyCheck {
         }
         try (RocksLogTable table = open(directory)) {
             LogTable.Loaded loaded = table.load();
-            String fault = KeptRange.fault(loaded);
+            String fault = loaded.fault();
             if (!fault.isEmpty()) {
                 throw new IOException(fault);
             }

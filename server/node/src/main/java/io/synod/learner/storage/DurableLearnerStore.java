@@ -5,12 +5,14 @@ import io.synod.learner.LearnerRecovery;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.StoreDamage;
 import io.synod.learner.SuspectLog;
-import io.synod.learner.storage.Retention.Mark;
 import io.synod.logging.Logger;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Continuation;
+import io.synod.retention.RetainedLog;
+import io.synod.retention.Retention;
+import io.synod.retention.Retention.Mark;
 import io.synod.runtime.StorageState;
 import io.synod.runtime.StoreUnusableException;
 import io.synod.storage.CommitMarks;
@@ -88,7 +90,7 @@ public final class DurableLearnerStore implements LearnerStore {
     private volatile @Nullable SuspectLog suspect;
 
     // Only the store's thread uses these fields once it runs.
-    private @Nullable KeptRange kept;
+    private @Nullable RetainedLog kept;
     private long lastCommit;
     private long told;
     private boolean failureTold;
@@ -183,11 +185,12 @@ public final class DurableLearnerStore implements LearnerStore {
     }
 
     private LearnerRecovery recover(StoreDirectory opened, LogTable.Loaded loaded) throws IOException {
-        String fault = KeptRange.fault(loaded);
+        String fault = loaded.fault();
         if (!fault.isEmpty()) {
             throw opened.damaged(fault, null);
         }
-        KeptRange range = new KeptRange(retention, wallMillis, loaded);
+        RetainedLog range = new RetainedLog(retention, loaded.first(), loaded.last(), loaded.marks(),
+                loaded.snapshots(), wallMillis.getAsLong());
         kept = range;
         lastCommit = loaded.commit();
         told = range.last();
@@ -214,7 +217,7 @@ public final class DurableLearnerStore implements LearnerStore {
             if (delivered == null) {
                 throw opened.damaged("instance " + instance + " is missing in its log", null);
             }
-            Objects.requireNonNull(kept).replayed(LogRecords.length(delivered));
+            Objects.requireNonNull(kept).onReplayed(LogRecords.length(delivered));
             return delivered.batch();
         } catch (IOException e) {
             throw opened.damaged(String.valueOf(e.getMessage()), e);
@@ -307,10 +310,11 @@ public final class DurableLearnerStore implements LearnerStore {
     }
 
     private void commit() {
-        KeptRange range = Objects.requireNonNull(kept);
+        RetainedLog range = Objects.requireNonNull(kept);
         LogTable engine = Objects.requireNonNull(table);
         try {
-            KeptRange.Group group = range.form(handed, GROUP_BYTES_MAX, Objects.requireNonNull(reports)::allowCut);
+            CommitGroup group = CommitGroup.form(handed, GROUP_BYTES_MAX, range,
+                    Objects.requireNonNull(reports)::allowCut, wallMillis);
             handedBytes.addAndGet(-group.handedBytes());
             boolean reclaims = range.first() > records.first();
             // Readers learn the new first instance before the commit drops the older instances.

@@ -2,8 +2,8 @@ package io.synod.learner.storage;
 
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
-import io.synod.learner.storage.Retention.Mark;
 import io.synod.protocol.LogId;
+import io.synod.retention.Retention.Mark;
 
 /** One change in a commit of a learner's store. */
 sealed interface LogChange {

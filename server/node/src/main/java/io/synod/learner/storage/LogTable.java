@@ -1,7 +1,7 @@
 package io.synod.learner.storage;
 
-import io.synod.learner.storage.Retention.Mark;
 import io.synod.protocol.LogId;
+import io.synod.retention.Retention.Mark;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +28,16 @@ interface LogTable extends AutoCloseable {
             long first,
             long last,
             NavigableMap<Long, Mark> marks,
-            NavigableMap<Long, Integer> snapshots) {}
+            NavigableMap<Long, Integer> snapshots) {
+
+        /** Returns the inconsistency in these contents, in words; empty if there is none. */
+        String fault() {
+            long base = snapshots.isEmpty() ? 0 : snapshots.lastKey();
+            boolean sound = base >= first - 1 && base <= last && (base == 0 || marks.floorKey(base) != null);
+            return sound ? ""
+                    : "it keeps instances " + first + " to " + last + ", and the newest snapshot is at " + base;
+        }
+    }
 
     /**
      * Reads which instances, marks and snapshots the engine holds. It is called once, before the first commit.

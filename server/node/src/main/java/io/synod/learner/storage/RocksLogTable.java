@@ -2,9 +2,9 @@ package io.synod.learner.storage;
 
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
-import io.synod.learner.storage.Retention.Mark;
 import io.synod.logging.Logger;
 import io.synod.protocol.LogId;
+import io.synod.retention.Retention.Mark;
 import io.synod.storage.RocksEngine;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.synod.learner.storage;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.StoreDamage;
+import io.synod.retention.RetainedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,7 +54,7 @@ final class StoredRecords {
     }
 
     /** Sets the range, snapshots and damage that were found when the store was loaded. */
-    void begin(KeptRange range, Set<Long> durableSnapshots, @Nullable StoreDamage known) {
+    void begin(RetainedLog range, Set<Long> durableSnapshots, @Nullable StoreDamage known) {
         first = range.first();
         stored = range.last();
         snapshots = new TreeSet<>(durableSnapshots);

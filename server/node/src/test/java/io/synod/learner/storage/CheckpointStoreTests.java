@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CheckpointStoreTests {
 
     private static final LogId LOG = new LogId(0xABC);
+    private static final byte[] DELETION = ObjectLayout.checkpointOf(new byte[0]);
 
     @TempDir
     private Path directory;
@@ -67,10 +68,34 @@ class CheckpointStoreTests {
     void aStateFromBeforeADeletionIsRefused() throws IOException {
         CheckpointStore store = open();
         String seats = ObjectLayout.SNAPSHOTS + "seats";
-        Checkpoint deletion = put(store, seats, 20, ObjectLayout.HEADER_BYTES);
+        Checkpoint deletion = store.put(seats, state(20), new ByteArrayInputStream(DELETION));
 
         assertThatThrownBy(() -> put(store, seats, 10, 100)).hasMessageContaining("deleted since");
         assertThat(store.all()).containsExactly(deletion);
+    }
+
+    @Test
+    void aDeletionWithLaterValuesIsStillADeletionAlsoAfterARestart() throws IOException {
+        String seats = ObjectLayout.SNAPSHOTS + "seats";
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.writeBytes(DELETION);
+        bytes.writeBytes(new ObjectLayout.Value(25, 0, 0, Bytes.ofUtf8("later")).toRecord());
+        put(open(), seats, 10, 100);
+        Checkpoint deletion = open().put(seats, state(30), new ByteArrayInputStream(bytes.toByteArray()));
+
+        assertThat(open().all()).containsExactly(deletion);
+        assertThatThrownBy(() -> put(open(), seats, 24, 100)).hasMessageContaining("deleted since");
+        assertThat(put(open(), seats, 25, 100).instance()).isEqualTo(25);
+    }
+
+    @Test
+    void otherBytesOfTheSizeOfADeletionDeleteNothing() throws IOException {
+        CheckpointStore store = open();
+        String seats = ObjectLayout.SNAPSHOTS + "seats";
+        Checkpoint state = put(store, seats, 10, 100);
+        Checkpoint other = put(store, seats, 20, DELETION.length);
+
+        assertThat(store.all()).containsExactly(state, other);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.synod.learner.Delivered;
 import io.synod.learner.LearnerRecovery;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Continuation;
+import io.synod.retention.Retention;
 import io.synod.runtime.StoreUnusableException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

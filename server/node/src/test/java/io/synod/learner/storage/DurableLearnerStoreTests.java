@@ -13,6 +13,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
+import io.synod.retention.Retention;
 import io.synod.runtime.StoreUnusableException;
 import io.synod.storage.DiskFullException;
 import io.synod.storage.StoreIdentity;

@@ -14,6 +14,7 @@ import io.synod.protocol.SessionLimits;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.entry.EntryWriter;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.retention.Retention;
 import io.synod.storage.CommitTag;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;

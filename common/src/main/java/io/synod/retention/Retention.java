@@ -1,5 +1,6 @@
-package io.synod.learner.storage;
+package io.synod.retention;
 
+import io.synod.role.Deterministic;
 import java.util.Map;
 import java.util.NavigableMap;
 
@@ -12,6 +13,7 @@ import java.util.NavigableMap;
  *     always stay
  * @param ageMillisMax how old an instance becomes before it is dropped
  */
+@Deterministic
 public record Retention(long instancesMax, long bytesMax, long ageMillisMax) {
 
     public Retention {
@@ -27,7 +29,7 @@ public record Retention(long instancesMax, long bytesMax, long ageMillisMax) {
      * @param timeMillis when the log up to the mark had been handed over, in milliseconds since 1970
      * @param bytes how many bytes were handed over up to the mark, since the store was formed
      */
-    record Mark(long timeMillis, long bytes) {}
+    public record Mark(long timeMillis, long bytes) {}
 
     /**
      * Returns the mark up to which the log is dropped: the lowest mark that leaves the log within its limits, or the
