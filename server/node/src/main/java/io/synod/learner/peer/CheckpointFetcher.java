@@ -26,7 +26,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +48,8 @@ public final class CheckpointFetcher {
     private final Supplier<PeerAddresses> addresses;
     private final Function<String, PeerSource> sourceAt;
     private final PeerMembership membership;
-    private final IntPredicate settled;
+    private final Predicate<Runnable> onLoop;
+    private final IntConsumer settled;
 
     /** What has happened. The queue is bounded by the callers that wait, and by two calls for each peer. */
     private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
@@ -59,20 +61,27 @@ public final class CheckpointFetcher {
     private volatile boolean isStopped;
     /** The membership for which the learner is settled, until the learner has been told. */
     private @Nullable Integer untold;
+    /** How often the learner has skipped part of the log. Only the loop's thread uses this count. */
+    private long skips;
+    /** How many of those skips the exchange knows of. */
+    private long handledSkips;
 
     /**
      * @param addresses supplies the HTTP addresses of the other learners
-     * @param settled tells the learner the membership for which it has the checkpoints of its peers, and returns
-     *     false if the learner cannot be told now
+     * @param onLoop has the loop's thread run a task, and returns false if the loop cannot take the task now
+     * @param settled tells the learner, on the loop's thread, the membership for which it has the checkpoints of its
+     *     peers; 0 for none
      */
     public CheckpointFetcher(DeliveredLog log, CheckpointStore store, Supplier<PeerAddresses> addresses,
-            ServiceCalls calls, PeerSeals seals, PeerMembership membership, IntPredicate settled) {
+            ServiceCalls calls, PeerSeals seals, PeerMembership membership, Predicate<Runnable> onLoop,
+            IntConsumer settled) {
         this.log = log;
         this.store = store;
         this.transfers = new CheckpointTransfers(store);
         this.addresses = addresses;
         this.sourceAt = peer -> new PeerSource(URI.create(peer), calls, seals, membership);
         this.membership = membership;
+        this.onLoop = onLoop;
         this.settled = settled;
     }
 
@@ -80,9 +89,18 @@ public final class CheckpointFetcher {
         thread.start();
     }
 
-    /** Says that the learner has skipped part of the log. It does not wait. */
+    /**
+     * Says that the learner has skipped part of the log. Its checkpoints may have become useless, so it stops vouching
+     * for a change of members at once (rule M22). The loop's thread calls it.
+     */
     public void skipped() {
-        events.add(exchange::unsettle);
+        settled.accept(0);
+        skips++;
+        events.add(() -> {
+            handledSkips++;
+            untold = null;
+            exchange.unsettle();
+        });
     }
 
     /**
@@ -143,9 +161,18 @@ public final class CheckpointFetcher {
                 case ExchangeEffect.Warn(String text) -> logger.warn("{}", text);
             }
         }
-        if (untold != null && settled.test(untold)) {
+        if (untold != null && tellSettled(untold, handledSkips)) {
             untold = null;
         }
+    }
+
+    private boolean tellSettled(int number, long afterSkips) {
+        return onLoop.test(() -> {
+            // If the learner has skipped again while this task waited, the exchange must settle it anew.
+            if (skips == afterSkips) {
+                settled.accept(number);
+            }
+        });
     }
 
     private static List<String> texts(List<URI> peers) {

@@ -107,7 +107,7 @@ public final class LearnerPart implements RolePart {
         // A quiet node has no port, and neither have the other nodes of its cluster.
         this.fetcher = checkpoints.store() == null || core.isQuiet() ? null
                 : new CheckpointFetcher(log, checkpoints.store(), peers, calls, seals, membership,
-                        number -> loop.execute((now, effects) -> role.checkpointsSettled(number)));
+                        task -> loop.execute((now, effects) -> task.run()), role::checkpointsSettled);
         if (fetcher != null) {
             role.checkpointsSettled(0);
         }
