@@ -79,11 +79,11 @@ public final class PaxosProperties {
             "The host of the nodes that are configured by a count, such as `acceptor-count`.");
     public static final Property<List<String>> CONTINUES = declare(
             "paxos.cluster.continues", CLUSTER, new TextList(), "",
-            "The `LOG:INSTANCE` of each former log that this log [continues](operations.md#too-many-are-lost), newest"
+            "The `LOG:INSTANCE` of each former log that this log [continues](recovery.md), newest"
                     + " first. A node stops if its value differs from the value with which the log began.");
     public static final Property<Integer> FORMING_LEVEL = declare(
             "paxos.cluster.forming-level", CLUSTER, new Whole(Levels.OWN.lowest(), Levels.OWN.highest()), null,
-            "The [protocol level](operations.md#upgrading) at which acceptors form a new log. All acceptors need the"
+            "The [protocol level](upgrading.md#upgrading) at which acceptors form a new log. All acceptors need the"
                     + " same value. The default is the newest level, or the oldest if the log continues another log;"
                     + " `recover` and `restore` set the level of the log that they continue. An existing log keeps its"
                     + " level.");
@@ -99,7 +99,7 @@ public final class PaxosProperties {
             "How many learners must have stored an instance before acceptors trim (delete) it; by default a majority.");
     public static final Property<Integer> QUORUM_TRIM_MIN = declare(
             "paxos.quorum.trim-min", CLUSTER, Whole.ANY, null,
-            "A smaller [trim quorum](operations.md#trimming) that applies when an acceptor is nearly full, and after a"
+            "A smaller [trim quorum](disk-space.md#trimming) that applies when an acceptor is nearly full, and after a"
                     + " change of members. It must not exceed `paxos.quorum.trim`. The default is 1, or the value of"
                     + " `paxos.quorum.trim` if you have set that property.");
 
@@ -158,7 +158,7 @@ public final class PaxosProperties {
     public static final Property<StorageKind> ACCEPTOR_STORAGE = declare(
             "paxos.acceptor.storage", STORAGE, new Choice<>(StorageKind.class), "durable",
             "Where the acceptor keeps its state. `memory` is faster, but the acceptor must then"
-                    + " [rejoin](operations.md#replacing-an-acceptor) after each restart.");
+                    + " [rejoin](repair.md#replacing-an-acceptor) after each restart.");
     public static final Property<String> ACCEPTOR_DIRECTORY = declare(
             "paxos.acceptor.data-directory", STORAGE, new Text(), null,
             "A directory for this acceptor only; by default `data/ROLE-ID`.");
@@ -260,7 +260,7 @@ public final class PaxosProperties {
     public static final Property<Boolean> OFFLOAD = declare(
             "paxos.transport.offload", ADVANCED, new Flag(), "true",
             "Whether the node sends and receives many datagrams in one system call, where Linux [supports"
-                    + " that](operations.md#networks).");
+                    + " that](hosts.md#networks).");
     public static final Property<Integer> MAILBOX_TASKS_MAX = declare(
             "paxos.transport.mailbox-tasks-max", ADVANCED, new Whole(1, 1 << 20), "" + EventLoop.MAILBOX_TASKS_MAX,
             "How many calls from other threads may wait for the node's event loop.");
@@ -312,7 +312,7 @@ public final class PaxosProperties {
                     + " to true, and is otherwise lowered to the limit.");
     public static final Property<Duration> EXCLUDE_AFTER = declare(
             "paxos.learner.exclude-after", ADVANCED, new Time(false), "10m",
-            "How long a learner must be silent before it can be [excluded](operations.md#excluding-a-learner) from"
+            "How long a learner must be silent before it can be [excluded](disk-space.md#excluding-a-learner) from"
                     + " trims. A shorter time than `paxos.timing.learner-lease` is raised to that lease.");
     public static final Property<Boolean> CATCH_UP = declare(
             "paxos.learner.catch-up", ADVANCED, new Flag(), "true",

@@ -169,7 +169,7 @@ final class DistantNewLog {
         if (answer.status() == NOT_FOUND) {
             throw new CommandFailure(ExitStatus.REFUSED,
                     rest.name() + " is embedded or of an earlier version, and begins"
-                            + " a new log only by hand (docs/operations.md); " + otherwise);
+                            + " a new log only by hand (docs/recovery.md, docs/backup.md); " + otherwise);
         }
         if (!answer.isOk()) {
             throw new CommandFailure(answer.status() / 100 == 4 ? ExitStatus.REFUSED : ExitStatus.FAILED,

@@ -72,7 +72,7 @@ class LateLearnerIT {
         }
     }
 
-    /** Services read the longer list one after the other, acceptors first, as docs/operations.md says. */
+    /** Services read the longer list one after the other, acceptors first. */
     @Test
     void aLearnerThatIsAddedToTheListsUnderLoadHasTheWholeLog() throws IOException {
         try (ProcessCluster cluster = ProcessCluster.up(directory, "--proposers", "2")) {

@@ -107,7 +107,7 @@ class ProceduresIT {
         for (int id = 0; id < 3; id++) {
             hosts.add(address(id));
         }
-        List<String> blocks = Manual.blocks("Several machines");
+        List<String> blocks = Manual.blocks("several-machines.md", "Several machines");
         hosts.ok(atMost(3, blocks.get(0)));
         for (int id = 0; id < 3; id++) {
             hosts.ok(
@@ -136,8 +136,8 @@ class ProceduresIT {
     /** Puts a new host with the id that is three higher in the place of a replica. */
     private void replace(int id) throws IOException {
         hosts.add(address(id + 3));
-        hosts.ok(atMost(COMMANDS_MAX, Manual.blocks("Replacing a host").getFirst()).replace(address(3), address(id + 3))
-                .replace("replica 0", "replica " + id));
+        hosts.ok(atMost(COMMANDS_MAX, Manual.blocks("members.md", "Replacing a host").getFirst())
+                .replace(address(3), address(id + 3)).replace("replica 0", "replica " + id));
     }
 
     private List<String> log() {
@@ -234,7 +234,8 @@ class ProceduresIT {
             assertThat(hosts.run("synod status" + CLUSTER).output()).contains("synod recover" + CLUSTER + " begins");
             acknowledged.addAll(load.acknowledged());
             List<String> commands =
-                    atMost(COMMANDS_MAX, Manual.blocks("Too many are lost").getLast()).lines().toList();
+                    atMost(COMMANDS_MAX, Manual.blocks("recovery.md", "On several machines").getFirst()).lines()
+                            .toList();
             requireRefused(commands.getFirst(), "kept: all up to instance");
             assertThat(hosts.ok(commands.getLast())).contains("The log continues after instance");
         }
@@ -249,7 +250,7 @@ class ProceduresIT {
             hosts.ok("synod backup saved --learner 2" + CLUSTER);
             load.awaitMore();
             String restore =
-                    atMost(COMMANDS_MAX, Manual.blocks("Restoring on several machines").getFirst()).strip()
+                    atMost(COMMANDS_MAX, Manual.blocks("backup.md", "Restoring on several machines").getFirst()).strip()
                             .replace("/backups/orders", "saved");
             requireRefused(restore, "--yes");
             List<String> afterBackup = load.acknowledged();
@@ -276,12 +277,13 @@ class ProceduresIT {
         for (int id : List.of(0, 1, 2, 5)) {
             hosts.loseDisk(address(id));
         }
-        hosts.ok("rm -r orders\n" + Manual.blocks("Several machines").getFirst());
+        hosts.ok("rm -r orders\n" + Manual.blocks("several-machines.md", "Several machines").getFirst());
         for (int id = 0; id < 3; id++) {
             hosts.ok("ssh root@" + address(id) + " 'sh " + address(id) + "/install'");
         }
         awaitHealthy();
-        hosts.ok(Manual.blocks("Restoring on several machines").getFirst().replace("/backups/orders", "saved"));
+        hosts.ok(Manual.blocks("backup.md", "Restoring on several machines").getFirst()
+                .replace("/backups/orders", "saved"));
         try (Load load = new Load()) {
             acknowledged.addAll(load.acknowledged());
         }

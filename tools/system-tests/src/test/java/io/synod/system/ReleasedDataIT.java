@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** What released versions stored opens whole: {@code docs/operations.md} lists their formats, and there is a fixture of each. */
+/** The data of released versions opens whole. {@code docs/upgrading.md} lists the formats, and each has a fixture. */
 @Tag(Tags.STORAGE)
 @Isolated("its ports are fixed")
 class ReleasedDataIT {

@@ -26,8 +26,8 @@ import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
 
 /**
- * Machines without Java: three that run a cluster, and one from which it is set up, by the commands and files of the section "Several
- * machines" in docs/operations.md and nothing else. Each is a container with a network of its own.
+ * Sets up a cluster on three machines without Java from a fourth machine, by the commands and files of
+ * docs/several-machines.md and nothing else. Each machine is a container with a network of its own.
  */
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 @Tag(Tags.INSTALL)
@@ -127,7 +127,7 @@ class SeveralMachinesIT {
         Path packaged = only("synod_.*\\.deb");
         GenericContainer<?> own = machine(packaged);
         List<GenericContainer<?>> hosts = new ArrayList<>();
-        String section = String.join("\0", Manual.blocks("Several machines"));
+        String section = String.join("\0", Manual.blocks("several-machines.md", "Several machines"));
         List<String> addresses = new ArrayList<>();
         for (int id = 0; id < HOSTS; id++) {
             hosts.add(machine(packaged));
