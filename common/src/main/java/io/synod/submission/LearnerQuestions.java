@@ -72,9 +72,8 @@ final class LearnerQuestions {
 
     /** Ends all inquiries, because no more answers will be handed in. */
     void failAll(Denied why) {
-        while (!unanswered.isEmpty()) {
-            unanswered.pollFirstEntry().getValue().inquiry.end(why);
-        }
+        unanswered.values().forEach(question -> question.inquiry.end(why));
+        unanswered.clear();
     }
 
     private abstract class Inquiry {

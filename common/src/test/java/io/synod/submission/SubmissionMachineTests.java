@@ -33,10 +33,8 @@ import io.synod.submission.SubmissionEffect.ValuesEnded;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -100,7 +98,11 @@ class SubmissionMachineTests {
     }
 
     private List<SubmissionEffect> effects() {
-        return Stream.generate(machine::nextEffect).takeWhile(Objects::nonNull).map(Objects::requireNonNull).toList();
+        List<SubmissionEffect> all = new ArrayList<>();
+        for (SubmissionEffect effect = machine.nextEffect(); effect != null; effect = machine.nextEffect()) {
+            all.add(effect);
+        }
+        return all;
     }
 
     /** Has the learners answer all questions, and returns the other effects. */
@@ -326,7 +328,10 @@ class SubmissionMachineTests {
                 List.of(new Conflict(false, "s", READ, LATER), new Conflict(true, "c", Place.NOWHERE, LATER))));
     }
 
-    /** Two copies under one key are both too old; the other is brought up to date first, and its values are what the learner finds. */
+    /**
+     * Two copies of an append have the same key, and both have old conditions. The other copy is brought up to date
+     * first, so the learner finds that copy's values in the stream.
+     */
     @Test
     void t4AStreamThatAnotherCopyUnderTheKeyHasChangedIsNoConflict() {
         learner.kind = Kind.CHANGED;

@@ -275,7 +275,9 @@ class SubmissionsTests {
         assertThat(loop.failure()).isInstanceOf(NullPointerException.class);
     }
 
-    /** Submits values, and notes the kind of each outcome after the value's name. The client throws on the value "!". */
+    /**
+     * Submits values, and notes the kind of each outcome after the value's name. The client throws on the value "!".
+     */
     private void submitNoting(List<String> told, boolean hasKeys, String... names) {
         List<Bytes> values = new ArrayList<>(values(names));
         if (List.of(names).contains("large")) {

@@ -24,7 +24,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Submits appends and moves consumers for a command. What does not succeed is a {@link CommandFailure}. One thread uses it. */
+/**
+ * Submits appends and moves consumers for a command. Any outcome other than success is thrown as a {@link
+ * CommandFailure}. Only one thread may use it.
+ */
 final class StreamClient implements AutoCloseable {
 
     private final Callbacks callbacks = new Callbacks();
@@ -91,7 +94,7 @@ final class StreamClient implements AutoCloseable {
                 () -> AtomicAppend.of(false, List.of(), List.of(new AtomicAppend.Move(consumer, from, to)), List.of()));
     }
 
-    /** Makes something of what the user has typed, and turns a name or a count beyond its limit into a wrong command line. */
+    /** Builds an object from the user's input, and reports a name or a count beyond its limit as a usage error. */
     static <T> T withinLimits(Supplier<T> making) {
         try {
             return making.get();

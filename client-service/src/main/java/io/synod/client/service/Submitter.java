@@ -26,8 +26,9 @@ import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.WebSocketSession;
 
 /**
- * One WebSocket that submits values. The thread that reads it submits them, and waits while too many have no outcome that was sent, so that
- * TCP holds the client back. A virtual thread sends the outcomes, those of a short time in one frame.
+ * One WebSocket that submits values. The thread that reads the socket submits the values. That thread waits while too
+ * many outcomes have not been sent, so that TCP slows the client down. A virtual thread sends the outcomes, and puts
+ * outcomes that arrive close together into one frame.
  */
 final class Submitter implements EndingWebSocket {
 
@@ -119,7 +120,10 @@ final class Submitter implements EndingWebSocket {
         }
     }
 
-    /** As {@link #submit(ValueBatch, SubmitFormat)}, for a text frame. One whose labels or append exceed a bound is refused by its outcome. */
+    /**
+     * Like {@link #submit(ValueBatch, SubmitFormat)}, for a text frame. If the frame's labels or its append exceed a
+     * limit, the frame's outcome is a refusal.
+     */
     void submit(SubmitFrame frame, SubmitFormat answers) throws InterruptedException {
         heard();
         format = answers;

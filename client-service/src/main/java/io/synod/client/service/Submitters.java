@@ -19,22 +19,27 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * The WebSockets that submit values at present, and what all of them may have under way. When the service stops, each gets the
- * outcomes of what it submitted and is told to go elsewhere. Thread-safe.
+ * Tracks the open WebSockets that submit values, and limits what they may have under way together. When the service
+ * stops, each WebSocket gets its remaining outcomes, and is told to connect to another service. Thread-safe.
  */
 final class Submitters implements SmartLifecycle {
 
-    /** How many there may be at a time: each has buffers and a thread of the JVM. */
+    /** The maximum number of open WebSockets. Each one takes up buffers and a thread. */
     static final int MAX = 1_024;
 
-    /** What all may have under way, at most half of what the client's queue holds, so that it refuses nothing. */
+    /**
+     * The bytes that all WebSockets may have under way. They also get at most half of the client's queue, so that the
+     * queue refuses none of their values.
+     */
     private static final int BYTES_MAX = 16 << 20;
-    /** So many values are submitted together, and fewer with keys. */
+    /** The maximum number of values that are submitted together. Values with keys go in smaller slices. */
     private static final int SLICE = 512;
     private static final int KEYED_SLICE = 64;
-    /** What a value counts beside its bytes, for what is kept of it. */
+    /** The room that a value takes in addition to its bytes, for the objects that track it. */
     private static final int OVERHEAD_BYTES = 512;
-    /** The same of a value with a key: learners are asked about at most 4,096 of them at a time. */
+    /**
+     * The overhead of a value with a key. It is large, so that learners are asked about at most 4,096 keys at a time.
+     */
     private static final int KEYED_OVERHEAD_BYTES = 8 << 10;
     private static final CloseStatus STOPS =
             CloseStatus.GOING_AWAY.withReason("this client-service stops; connect again, or to another");
@@ -75,7 +80,7 @@ final class Submitters implements SmartLifecycle {
         submissions.requireStreams();
     }
 
-    /** What frames may take that come in parts, until their values are submitted. */
+    /** Returns the memory budget for frames that arrive in parts. A frame counts until its values are submitted. */
     ByteBudget frames() {
         return frames;
     }
@@ -93,7 +98,7 @@ final class Submitters implements SmartLifecycle {
         return end;
     }
 
-    /** How many there are. */
+    /** Returns the number of open WebSockets. */
     int count() {
         return open.size();
     }
@@ -164,7 +169,7 @@ final class Submitters implements SmartLifecycle {
         running = true;
     }
 
-    /** Says goodbye to all, and waits until they have their outcomes, for a little while. */
+    /** Ends all WebSockets, and waits a short time for their remaining outcomes to be sent. */
     @Override
     public void stop() {
         running = false;

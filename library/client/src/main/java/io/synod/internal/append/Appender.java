@@ -75,8 +75,8 @@ public final class Appender implements AutoCloseable {
      *
      * @param nodes makes the node of the client, which does not run yet
      * @param learners gives the learners that are asked about streams; it must not block
-     * @param forApplication whether outcomes are told on the thread of the callbacks. Otherwise they are told on the loop's thread, or on the
-     *        submitting thread
+     * @param forApplication whether outcomes are told on the thread of the callbacks. Otherwise they are told on the
+     *     loop's thread, or on the submitting thread
      * @throws Failure if no UDP socket can be opened
      */
     public static Appender start(Function<Role, ClientNode> nodes, ClientSettings settings,
@@ -105,7 +105,8 @@ public final class Appender implements AutoCloseable {
     }
 
     /**
-     * Submits values together as soon as there is room. It costs less than one call a value. The thread of the callbacks must not call it.
+     * Submits values together as soon as there is room. This costs less than one call for each value. The thread of
+     * the callbacks must not call this method.
      *
      * @param values at least one, and no more than the client's queue holds; not to be changed afterwards
      * @param told is told the outcome of each value once; it must not throw
@@ -178,7 +179,10 @@ public final class Appender implements AutoCloseable {
         budget.give(ValueGroup.roomOf(value.length));
     }
 
-    /** Waits for room, and keeps a command back to go ahead of whatever any thread submits next. An appender of keyed values must not use it. */
+    /**
+     * Waits for room, and holds a command back until any thread submits the next value. The command is sent ahead of
+     * that value. An appender of values with keys must not use this method.
+     */
     public void hold(byte[] value, Consumer<ValueOutcome> outcome) throws InterruptedException {
         takeRoom(value.length);
         if (callbacks.isThisThread()) {
@@ -240,7 +244,10 @@ public final class Appender implements AutoCloseable {
         }
     }
 
-    /** Sends what this thread has submitted. A thread calls it before it waits, or its own values would wait with it. */
+    /**
+     * Sends what this thread has submitted. A thread calls this method before it waits, or its own values would not be
+     * sent during the wait.
+     */
     public void submitAll() {
         if (callbacks.isThisThread()) {
             submitPutOff();

@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The client through which a replica takes values itself. It is a node of its own in the replica's process. Thread-safe. */
+/**
+ * The client through which a replica takes values itself. It is a separate node in the replica's process. Thread-safe.
+ */
 public final class ReplicaClient implements AutoCloseable {
 
     private final ClientNode node;
