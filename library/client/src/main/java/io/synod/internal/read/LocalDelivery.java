@@ -77,7 +77,8 @@ final class LocalDelivery {
         // The checksum serves the rolling hash, which only learners compare.
         List<Run> runs = known.apply(decided.instance(), 0, decided.batch());
         LocalReader.Part part =
-                new LocalReader.Part(decided.instance(), runs, LogEntry.Timestamp.stampOf(decided.batch()), bytes(decided));
+                new LocalReader.Part(decided.instance(), runs, LogEntry.Timestamp.stampOf(decided.batch()),
+                        bytes(decided));
         readers.removeIf(reader -> {
             boolean keepsUp = reader.add(part);
             if (!keepsUp) {

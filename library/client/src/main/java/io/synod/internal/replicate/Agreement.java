@@ -1,26 +1,24 @@
 package io.synod.internal.replicate;
 
-import io.synod.internal.Failure;
-import java.util.ArrayDeque;
+import io.synod.role.Deterministic;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares this copy's digests with those of the other copies, and holds answers back while this copy may differ. Of two digests the
- * one of more copies is right. Where as many have each, the one after fewer exceptions is, because what goes wrong in one process
- * usually throws there. Thread-safe.
+ * Compares this copy's digests with those of the other copies, and says while this copy may differ. Of two digests, the
+ * one that more copies have is right. If as many have each, the one after fewer exceptions is right, because what goes
+ * wrong in one process usually throws there.
  */
+@Deterministic
 final class Agreement {
 
     /**
@@ -33,16 +31,20 @@ final class Agreement {
     private static final int PLACES_MAX = 1_024;
 
     private static final class Check {
-        final Map<Long, Notice.Report> reports = new HashMap<>();
-        final Set<Long> awaited = new HashSet<>();
-        final CompletableFuture<Void> agreed = new CompletableFuture<>();
+        final Map<Long, Notice.Report> reports = new TreeMap<>();
+        final Set<Long> awaited = new TreeSet<>();
         boolean isReported;
         long untilNanos;
         boolean isOpen = true;
     }
 
-    /** An answer that leaves once the copy is known to be right at an instance. */
-    private record Held(long instance, CompletableFuture<Void> released) {}
+    /**
+     * The result of the checks that have ended.
+     *
+     * @param right the instances at which this copy was found right, in their order
+     * @param wrongAt the instance at which this copy was found wrong; 0 if at none
+     */
+    record Verdict(List<Long> right, long wrongAt) {}
 
     /** The copies that have one digest. */
     private record Party(long hash, int copies, long throwCount, long firstCaller) {}
@@ -51,16 +53,14 @@ final class Agreement {
             .thenComparingLong(Party::throwCount).thenComparingLong(Party::firstCaller);
 
     private final long self;
-    private final Set<Long> others = new HashSet<>();
+    private final Set<Long> others = new TreeSet<>();
     private final TreeMap<Long, Check> checks = new TreeMap<>();
-    private final ArrayDeque<Held> held = new ArrayDeque<>();
 
     /** Holds the places in the code that have thrown here before. */
-    private final Set<String> places = new HashSet<>();
+    private final Set<String> places = new TreeSet<>();
 
-    private volatile long lastHeard;
+    private long lastHeard;
 
-    /** The highest instance at which this copy may differ; 0 for none. */
     private volatile long doubted;
 
     Agreement(long self) {
@@ -71,15 +71,13 @@ final class Agreement {
     /** Says that a copy has written to the log. */
     void heardOf(long caller) {
         if (caller != lastHeard && caller != self) {
-            synchronized (this) {
-                others.add(caller);
-                lastHeard = caller;
-            }
+            others.add(caller);
+            lastHeard = caller;
         }
     }
 
     /** Says that a copy takes no part in checks any more. */
-    synchronized void left(long caller) {
+    void left(long caller) {
         others.remove(caller);
         lastHeard = self;
         checks.values().forEach(check -> check.awaited.remove(caller));
@@ -91,7 +89,8 @@ final class Agreement {
      * @param place null for a failure that is always doubted
      * @return whether a check should follow
      */
-    synchronized boolean threw(long instance, @Nullable String place) {
+    @SuppressWarnings("NonAtomicVolatileUpdate") // calls do not overlap
+    boolean threw(long instance, @Nullable String place) {
         if (place != null && (places.size() >= PLACES_MAX || !places.add(place))) {
             return false;
         }
@@ -100,43 +99,29 @@ final class Agreement {
     }
 
     /** Returns whether answers are held back, and no check that could end this has begun. */
-    synchronized boolean needsCheck() {
+    boolean needsCheck() {
         return doubted != 0 && checks.tailMap(doubted).values().stream().noneMatch(check -> check.isOpen);
     }
 
-    /** Returns what an answer that was just computed has to wait for; null if it may leave at once. */
-    @Nullable
-    CompletableFuture<Void> hold() {
-        if (doubted == 0) {
-            return null;
-        }
-        synchronized (this) {
-            if (doubted == 0) {
-                return null;
-            }
-            held.add(new Held(doubted, new CompletableFuture<>()));
-            return held.getLast().released;
-        }
+    /** Returns the highest instance at which this copy may differ; 0 for none. Any thread may call it. */
+    long doubted() {
+        return doubted;
     }
 
-    /** Begins a check with this copy's report. The future is completed once this copy is found right, and fails otherwise. */
-    synchronized CompletableFuture<Void> begin(Notice.Report own) {
+    /** Begins a check with this copy's report. Returns the instance of a check that is given up for it; 0 for none. */
+    long begin(Notice.Report own) {
         Check check = new Check();
         check.reports.put(self, own);
         check.awaited.addAll(others);
         checks.put(own.instance(), check);
-        if (checks.size() > CHECKS_MAX) {
-            checks.pollFirstEntry().getValue().agreed
-                    .completeExceptionally(new Failure("too many checks were under way"));
-        }
-        return check.agreed;
+        return checks.size() > CHECKS_MAX ? checks.pollFirstEntry().getKey() : 0;
     }
 
     /**
      * Says that this copy's reports up to an instance have come back through the log, or never will. Until then the reports of the
      * others may stand behind the same backlog.
      */
-    synchronized void reported(long instance, long nowNanos) {
+    void reported(long instance, long nowNanos) {
         for (Check check : checks.headMap(instance, true).values()) {
             if (!check.isReported) {
                 check.isReported = true;
@@ -146,7 +131,8 @@ final class Agreement {
     }
 
     /** Takes another copy's report. */
-    synchronized void onReport(long caller, Notice.Report report) {
+    @SuppressWarnings("NonAtomicVolatileUpdate") // calls do not overlap
+    void onReport(long caller, Notice.Report report) {
         Check check = checks.get(report.instance());
         if (check == null || caller == self) {
             return;
@@ -160,19 +146,9 @@ final class Agreement {
         }
     }
 
-    /** Ends the checks that are complete or overdue. Returns the instance at which this copy was found wrong; 0 if at none. */
-    long judge(long nowNanos) {
-        List<CompletableFuture<Void>> released = new ArrayList<>();
-        try {
-            return judge(nowNanos, released);
-        } finally {
-            // Callers' code follows on these, so the monitor is not held.
-            released.forEach(future -> future.complete(null));
-        }
-    }
-
-    private synchronized long judge(long nowNanos, List<CompletableFuture<Void>> released) {
-        long right = 0;
+    /** Ends the checks that are complete or overdue. */
+    Verdict judge(long nowNanos) {
+        List<Long> right = new ArrayList<>();
         for (Map.Entry<Long, Check> entry : checks.entrySet()) {
             Check check = entry.getValue();
             if (!check.isOpen) {
@@ -184,20 +160,18 @@ final class Agreement {
             check.isOpen = false;
             List.copyOf(check.awaited).forEach(this::left);
             if (isWrong(check)) {
-                return entry.getKey();
+                return new Verdict(right, entry.getKey());
             }
-            right = entry.getKey();
-            released.add(check.agreed);
+            right.add(entry.getKey());
         }
-        while (!held.isEmpty() && held.element().instance <= right) {
-            released.add(held.remove().released);
+        if (!right.isEmpty() && doubted <= right.getLast()) {
+            doubted = 0;
         }
-        doubted = doubted <= right ? 0 : doubted;
-        return 0;
+        return new Verdict(right, 0);
     }
 
     private boolean isWrong(Check check) {
-        Map<Long, Party> parties = new HashMap<>();
+        Map<Long, Party> parties = new TreeMap<>();
         check.reports.forEach((caller, report) -> {
             Long hash = report.hash();
             if (hash != null) {
@@ -211,17 +185,10 @@ final class Agreement {
         return own != null && Collections.min(parties.values(), RIGHT_FIRST).hash != own;
     }
 
-    /** Fails all that waits, and forgets all checks, because the copy stops or loads another state. */
-    void abandon(Failure why) {
-        List<CompletableFuture<Void>> failed = new ArrayList<>();
-        synchronized (this) {
-            held.forEach(one -> failed.add(one.released));
-            checks.values().forEach(check -> failed.add(check.agreed));
-            held.clear();
-            checks.clear();
-            places.clear();
-            doubted = 0;
-        }
-        failed.forEach(future -> future.completeExceptionally(why));
+    /** Forgets all checks and doubts, because the copy stops or loads another state. */
+    void abandon() {
+        checks.clear();
+        places.clear();
+        doubted = 0;
     }
 }

@@ -6,7 +6,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps calls back, in their order, while a copy has not loaded its state and checked itself against the active version. Thread-safe. */
@@ -66,7 +65,7 @@ final class CallGate {
     }
 
     /** Fails the calls that have waited since before a time. */
-    void failBefore(long nanos, Supplier<Failure> why) {
+    void failBefore(long nanos, Failure why) {
         List<Waiting> failed = new ArrayList<>();
         synchronized (this) {
             while (!waiting.isEmpty() && waiting.element().sinceNanos - nanos <= 0) {
@@ -75,7 +74,7 @@ final class CallGate {
         }
         for (Waiting call : failed) {
             budget.give(call.bytes);
-            call.fail.accept(why.get());
+            call.fail.accept(why);
         }
     }
 
@@ -85,6 +84,6 @@ final class CallGate {
             ended = why;
             isOpen = false;
         }
-        failBefore(System.nanoTime(), () -> why);
+        failBefore(System.nanoTime(), why);
     }
 }

@@ -3,15 +3,19 @@ package io.synod.internal.replicate;
 import io.synod.internal.Failure;
 import io.synod.internal.state.Fingerprint;
 import io.synod.protocol.LogId;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
+import io.synod.role.Deterministic;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Takes part in the checks by which copies compare themselves, and asks for one when it is due. A snapshot is taken at a check, and
- * stored only if this copy is found right there. The thread that applies the log calls the methods that begin with {@code on}.
+ * stored only if this copy is found right there.
  */
+@Deterministic
 final class Checks {
 
     /** While commands run, copies are compared after so long, or up to half of it later. */
@@ -25,14 +29,13 @@ final class Checks {
     private final CopyParts parts;
     private final ObjectMachine<?> machine;
     private final SnapshotSchedule schedule;
-    private final Notices notices;
-    private final long intervalNanos = INTERVAL_NANOS + ThreadLocalRandom.current().nextLong(INTERVAL_NANOS / 2);
+    private final long intervalNanos;
 
-    private volatile long checkedNanos = System.nanoTime();
-    private volatile boolean hasCommands;
-    private volatile boolean isWanted;
-    private volatile boolean isStateWanted;
-    private volatile boolean isAsked;
+    private long checkedNanos;
+    private boolean hasCommands;
+    private boolean isWanted;
+    private boolean isStateWanted;
+    private boolean isAsked;
     private long askedNanos;
 
     /** These fields say what the checks of the present instance ask for together. */
@@ -41,18 +44,17 @@ final class Checks {
     private boolean withState;
     private boolean storesSnapshot;
 
-    Checks(CopyParts parts, ObjectMachine<?> machine, SnapshotSchedule schedule, Notices notices) {
+    Checks(CopyParts parts, ObjectMachine<?> machine, RandomGenerator random) {
         this.parts = parts;
         this.machine = machine;
-        this.schedule = schedule;
-        this.notices = notices;
+        this.schedule = parts.schedule();
+        this.intervalNanos = INTERVAL_NANOS + random.nextLong(INTERVAL_NANOS / 2);
+        this.checkedNanos = parts.nowNanos();
     }
 
     /** Says that the state has changed. */
     void onCommand() {
-        if (!hasCommands) {
-            hasCommands = true;
-        }
+        hasCommands = true;
     }
 
     /** Says that a command has thrown; returns whether a check is due for it. */
@@ -83,24 +85,21 @@ final class Checks {
         if (!isDue) {
             return false;
         }
-        parts.lock().readLock().lock();
-        try {
-            Notice.Report report = new Notice.Report(instance, digest(), machine.throwCount());
-            CompletableFuture<Void> agreed = parts.agreement().begin(report);
-            var unused = notices.submit(report).exceptionally(lost -> {
-                parts.agreement().reported(instance, System.nanoTime());
-                return null;
-            });
-            if (storesSnapshot && machine.isWhole() && machine.generation() >= 0) {
-                schedule.take(log, instance, machine::save, agreed);
+        Notice.Report report = new Notice.Report(instance, digest(), machine.throwCount());
+        schedule.onVerdict(parts.agreement().begin(report), false);
+        // The other copies wait only a moment for the report, so it leaves before the snapshot is written.
+        parts.submit(report);
+        if (storesSnapshot && machine.isWhole() && machine.generation() >= 0 && schedule.begin(log, instance)) {
+            try {
+                schedule.onSaved(read(machine::save));
+            } catch (RuntimeException e) {
+                schedule.onUnstorable(e, parts.nowNanos());
             }
-        } finally {
-            parts.lock().readLock().unlock();
         }
         isStateWanted &= !withState;
         isWanted = isStateWanted;
         hasCommands = false;
-        checkedNanos = System.nanoTime();
+        checkedNanos = parts.nowNanos();
         onRestart();
         return true;
     }
@@ -117,25 +116,49 @@ final class Checks {
             return null;
         }
         try {
-            return withState ? Fingerprint.next(machine.outcomes(), machine.fingerprint()) : machine.outcomes();
+            return withState ? Fingerprint.next(machine.outcomes(), read(machine::fingerprint)) : machine.outcomes();
         } catch (RuntimeException e) {
             parts.status().warnOfState(e);
             return null;
         }
     }
 
-    /** Asks for a check if one is due. One thread calls it. */
+    private <R> R read(Supplier<R> code) {
+        List<R> result = new ArrayList<>(1);
+        parts.access().run(false, () -> result.add(code.get()));
+        return result.getFirst();
+    }
+
+    /** Ends the checks that are complete or overdue. Returns the instance at which this copy is wrong; 0 if at none. */
+    long judge(long nowNanos) {
+        Agreement.Verdict verdict = parts.agreement().judge(nowNanos);
+        verdict.right().forEach(instance -> schedule.onVerdict(instance, true));
+        if (verdict.wrongAt() == 0 && !verdict.right().isEmpty()) {
+            parts.held().release(verdict.right().getLast());
+        }
+        parts.held().expire(nowNanos);
+        return verdict.wrongAt();
+    }
+
+    /** Gives up all checks and all that waits for them, because the copy stops or loads another state. */
+    void abandon(Failure why) {
+        parts.agreement().abandon();
+        parts.held().abandon(why);
+        schedule.abandon();
+    }
+
+    /** Asks for a check if one is due. */
     void askIfDue(long nowNanos) {
         if (isAsked && nowNanos - askedNanos < LOST_NANOS) {
             return;
         }
-        boolean stores = schedule.isDue() && machine.isWhole();
+        boolean stores = schedule.isDue(nowNanos) && machine.isWhole();
         if (stores || isWanted || parts.agreement().needsCheck()
                 || hasCommands && nowNanos - checkedNanos > intervalNanos) {
             isAsked = true;
             askedNanos = nowNanos;
             boolean isSmall = machine.bytes() + schedule.unsavedBytes() <= SMALL_BYTES_MAX;
-            notices.send(new Notice.Check(stores || isStateWanted || isSmall, stores));
+            parts.submit(new Notice.Check(stores || isStateWanted || isSmall, stores));
         }
     }
 }

@@ -4,84 +4,84 @@ import io.synod.internal.Failure;
 import io.synod.internal.state.StateReader;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.role.Deterministic;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Applies the entries of the log to one copy, answers this process's calls, and passes notices on. One thread at a time applies
- * entries; any thread may ask how far it is.
- */
+/** Applies the entries of the log to one copy, answers this process's calls, and passes notices on. */
+@Deterministic
 final class CopyEntries implements ObjectMachine.Observer {
-
-    private static final System.Logger log = System.getLogger(CopyEntries.class.getName());
 
     /** The log's time at a moment of this process's monotonic clock. */
     private record Reading(long millis, long nanos, boolean isLive) {}
 
-    /** What the thread that applies entries does. */
+    /** An exception of a command or of a timer. */
+    private record Thrown(String command, Exception failure, boolean isOfTimer) {}
+
+    /** How far the present entry is. */
     enum Phase {
         IDLE,
-        /** An entry waits for the write lock, which a query or the trial of a migration keeps from it. */
+        /** The entry waits for the state, which a query or the trial of a migration keeps from it. */
         WAITING,
-        /** An entry has the write lock. */
-        RUNNING;
-
-        private static final List<Phase> ALL = List.of(values());
-
-        static Phase of(long step) {
-            return ALL.get((int) (step % ALL.size()));
-        }
+        /** The entry changes the state. */
+        RUNNING
     }
 
     private final CopyParts parts;
     private final MachineEntry layout;
     private final ObjectMachine<?> machine;
     private final SnapshotSchedule schedule;
-    private final Notices notices;
     private final Checks checks;
     private final Rollout rollout;
     private final StateAudit audit;
-    private final long deadlineNanos;
+
+    /** These fields collect what happens while the application's code runs, when the other parts must not be touched. */
     private final List<Object> events = new ArrayList<>();
-    private final CompletableFuture<Void> present = new CompletableFuture<>();
 
-    /** Counts the changes of the {@link Phase}. */
-    private final AtomicLong step = new AtomicLong();
+    private final List<Thrown> thrown = new ArrayList<>();
+    private long outdatedMillis;
+    private @Nullable CallResult result;
 
-    private Runnable wake = () -> {};
-    private Set<String> skips = Set.of();
+    /** Counts the changes of the state that have begun. */
+    private long step;
+
+    private boolean isChanging;
+    private volatile long runningStep;
+
+    private Set<String> skips = new TreeSet<>();
     private LogId logId = LogId.UNKNOWN;
     private long instance;
     private int index;
-    private volatile long stamp;
+    private long stamp;
 
-    /** The instances up to this one are replayed. */
+    /** The instances up to this one are replayed. It is the greatest number until the end of the log is known. */
     private volatile long replayed = Long.MAX_VALUE;
 
-    private volatile boolean isLoaded;
-    private volatile long wrongAt;
-    private volatile long errorNanos = System.nanoTime();
-    private volatile Reading reading = new Reading(0, System.nanoTime(), false);
+    private LogId appliedLog = LogId.UNKNOWN;
+    private long applied;
+    private boolean isLoaded;
+    private long wrongAt;
+    private long errorNanos;
+    private Reading reading;
 
-    /** @param deadlineNanos how long an answer is held back at most */
-    CopyEntries(CopyParts parts, ObjectCopy<?> copy, SnapshotSchedule schedule, Notices notices, long deadlineNanos) {
-        this.deadlineNanos = deadlineNanos;
+    CopyEntries(CopyParts parts, ObjectCopy<?> copy, RandomGenerator random) {
         this.parts = parts;
         this.layout = new MachineEntry(parts.name());
         this.machine = new ObjectMachine<>(copy, this);
-        this.schedule = schedule;
-        this.notices = notices;
-        this.checks = new Checks(parts, machine, schedule, notices);
-        this.rollout = new Rollout(copy.activatesItself(), System.nanoTime());
-        this.audit = new StateAudit(machine, parts.status());
+        this.schedule = parts.schedule();
+        this.checks = new Checks(parts, machine, random);
+        this.rollout = parts.rollout();
+        this.audit = new StateAudit(machine, parts);
+        this.errorNanos = parts.nowNanos();
+        this.reading = new Reading(0, errorNanos, false);
     }
 
     ObjectMachine<?> machine() {
@@ -92,29 +92,33 @@ final class CopyEntries implements ObjectMachine.Observer {
         return checks;
     }
 
-    Rollout rollout() {
-        return rollout;
-    }
-
-    /** Sets what is called when the watch has something to do. */
-    void wakeBy(Runnable watch) {
-        wake = watch;
-    }
-
-    /** Returns a future that is completed once it is known which instances are replayed. */
-    CompletableFuture<Void> present() {
-        return present;
-    }
-
     /** Says where the log ended when this copy started. */
     void beginAfter(long last) {
         replayed = last;
-        present.complete(null);
+    }
+
+    /** Returns the last instance of which every entry was applied; 0 for none. */
+    long applied() {
+        return applied;
+    }
+
+    /**
+     * Says that a log was applied up to an instance, and returns whether that instance is new. A log that continues the
+     * former one may name an instance that was applied already.
+     */
+    boolean reach(LogId of, long last) {
+        boolean isNew = last > applied;
+        if (isNew || !of.equals(appliedLog)) {
+            appliedLog = of;
+            applied = Math.max(applied, last);
+            parts.emit(new CopyEffect.Applied(of, applied));
+        }
+        return isNew;
     }
 
     /** Returns whether the copy has its state, and all that it replays. */
     boolean isCurrent() {
-        return isLoaded && wrongAt == 0 && parts.progress().applied() >= replayed;
+        return isLoaded && wrongAt == 0 && applied >= replayed;
     }
 
     /** Says that the state is wrong at an instance, and must be loaded again. */
@@ -128,26 +132,44 @@ final class CopyEntries implements ObjectMachine.Observer {
     }
 
     /** Says that another state is about to be loaded. What ran here before is replayed then. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // calls do not overlap
     void beginLoading(LogId of, Set<String> skipped) {
         isLoaded = false;
         logId = of;
         skips = skipped;
         checks.onRestart();
         // This copy's reports may come to it within the snapshot.
-        parts.agreement().reported(Long.MAX_VALUE, System.nanoTime());
-        if (present.isDone()) {
-            replayed = Math.max(replayed, Math.max(instance, parts.progress().applied()));
+        parts.agreement().reported(Long.MAX_VALUE, parts.nowNanos());
+        replayed = Math.max(replayed, Math.max(instance, applied));
+        if (applied != 0) {
+            applied = 0;
+            parts.emit(new CopyEffect.Applied(appliedLog, 0));
         }
     }
 
     void endLoading() {
         wrongAt = 0;
         isLoaded = true;
-        wake.run();
+        wake();
+    }
+
+    private void wake() {
+        parts.emit(new CopyEffect.Wake());
+    }
+
+    private void log(CopyEffect.Severity severity, String text) {
+        parts.emit(new CopyEffect.Log(severity, text));
     }
 
     long step() {
-        return step.get();
+        return step;
+    }
+
+    Phase phase() {
+        if (!isChanging) {
+            return Phase.IDLE;
+        }
+        return runningStep == step ? Phase.RUNNING : Phase.WAITING;
     }
 
     /** Returns the position of the entry that runs, or that ran last. */
@@ -194,7 +216,7 @@ final class CopyEntries implements ObjectMachine.Observer {
         index = atIndex;
         long millis = LogEntry.Timestamp.millisOf(stamped);
         if (millis != 0 && (millis != stamp || !reading.isLive && !isReplay())) {
-            reading = new Reading(millis, System.nanoTime(), !isReplay());
+            reading = new Reading(millis, parts.nowNanos(), !isReplay());
             machine.time().witness(millis);
             parts.status().clear(CopyStatus.Concern.TIME);
         }
@@ -219,24 +241,18 @@ final class CopyEntries implements ObjectMachine.Observer {
         tellEvents();
     }
 
-    private void lock() {
-        step.lazySet(step.getPlain() + 1);
-        parts.lock().writeLock().lock();
-        step.lazySet(step.getPlain() + 1);
-    }
-
-    private void unlock() {
-        step.lazySet(step.getPlain() + 1);
-        parts.lock().writeLock().unlock();
-    }
-
     /** Changes the state for the present entry. */
     private void write(Runnable change) {
-        lock();
+        long present = ++step;
+        isChanging = true;
         try {
-            change.run();
+            parts.access().run(true, () -> {
+                runningStep = present;
+                change.run();
+            });
         } finally {
-            unlock();
+            isChanging = false;
+            reportObserved();
         }
     }
 
@@ -244,7 +260,7 @@ final class CopyEntries implements ObjectMachine.Observer {
         if (skips.isEmpty() || !skips.contains(position())) {
             return false;
         }
-        log.log(System.Logger.Level.WARNING, () -> "This copy of '" + parts.name() + "' passes over the entry at "
+        log(CopyEffect.Severity.WARNING, "This copy of '" + parts.name() + "' passes over the entry at "
                 + position() + ", as an operator has requested");
         write(() -> machine.skip(stamp));
         return true;
@@ -258,43 +274,36 @@ final class CopyEntries implements ObjectMachine.Observer {
             return;
         }
         boolean isOwn = caller == parts.caller();
-        CallResult result;
-        String unstorable;
-        lock();
-        try {
+        write(() -> {
             result = machine.apply(in, stamp, isOwn);
-            unstorable = isOwn ? audit.afterCommand() : null;
-        } finally {
-            unlock();
+            if (isOwn) {
+                audit.afterCommand();
+            }
+        });
+        CallResult outcome = Objects.requireNonNull(result);
+        result = null;
+        if (!isOwn) {
+            return;
         }
-        Call call = isOwn ? parts.calls().remove(number) : null;
-        if (call != null) {
-            answer(call, unstorable == null ? result : new CallResult(null,
-                    new Failure("the command has run, but the state cannot be stored after it: " + unstorable)));
-        }
-    }
-
-    private void answer(Call call, CallResult result) {
-        CompletableFuture<Void> confirmed = parts.agreement().hold();
+        String unstorable = audit.report();
         if (wrongAt != 0) {
-            call.completeExceptionally(
-                    new Failure.OutcomeUnknown(
-                            "this copy differs from the others; the command has run at the other copies"));
-        } else if (confirmed == null) {
-            call.complete(result);
+            parts.emit(new CopyEffect.Fail(number, new Failure.OutcomeUnknown(
+                    "this copy differs from the others; the command has run at the other copies")));
         } else {
-            // The timeout ends only this answer's wait, since each hold has a future of its own.
-            var unused = confirmed.orTimeout(deadlineNanos, TimeUnit.NANOSECONDS).handle((none,
-                    failure) -> failure == null ? call.complete(result)
-                            : call.completeExceptionally(explained(failure)));
+            answer(new CopyEffect.Answer(number, unstorable == null ? outcome : new CallResult(null,
+                    new Failure("the command has run, but the state cannot be stored after it: " + unstorable))),
+                    false);
         }
     }
 
-    private Throwable explained(Throwable failure) {
-        return failure instanceof TimeoutException ? new Failure.OutcomeUnknown("the command has run at this copy of '"
-                + parts.name() + "', but the cluster does not answer, so it is unknown whether "
-                + "the command had the same outcome at the other copies")
-                : failure;
+    /** Gives an answer that was just computed, or holds it back while this copy may differ from the others. */
+    void answer(CopyEffect.Answer answer, boolean isOfQuery) {
+        long doubted = parts.agreement().doubted();
+        if (doubted == 0) {
+            parts.emit(answer);
+        } else {
+            parts.held().hold(doubted, answer, isOfQuery, parts.nowNanos());
+        }
     }
 
     private void notice(long caller, @Nullable Notice notice) {
@@ -302,10 +311,10 @@ final class CopyEntries implements ObjectMachine.Observer {
         parts.agreement().heardOf(caller);
         switch (notice) {
             case null -> {}
-            case Notice.Define(Schema schema) -> write(() -> define(schema, isOwn));
+            case Notice.Define(Schema schema) -> define(schema, isOwn);
             case Notice.Activation activation -> {
                 if (!isSkipped()) {
-                    write(() -> activate(activation, isOwn));
+                    activate(activation, isOwn);
                 }
             }
             case Notice.Tick unused -> tick();
@@ -313,13 +322,13 @@ final class CopyEntries implements ObjectMachine.Observer {
             case Notice.Proposal(Schema schema) -> proposal(caller, schema);
             case Notice.Objection(long proposer) -> {
                 if (proposer == parts.caller()) {
-                    rollout.onObjection(System.nanoTime());
+                    rollout.onObjection(parts.nowNanos());
                 }
             }
             case Notice.Check check -> check(check, isOwn);
             case Notice.Report report -> {
                 if (isOwn) {
-                    parts.agreement().reported(report.instance(), System.nanoTime());
+                    parts.agreement().reported(report.instance(), parts.nowNanos());
                 } else {
                     parts.agreement().onReport(caller, report);
                 }
@@ -332,11 +341,13 @@ final class CopyEntries implements ObjectMachine.Observer {
             }
             case Notice.Farewell unused -> parts.agreement().left(caller);
         }
-        wake.run();
+        wake();
     }
 
     private void define(Schema schema, boolean isOwn) {
-        if (machine.define(schema)) {
+        int generation = machine.generation();
+        write(() -> machine.define(schema));
+        if (machine.generation() != generation) {
             versionChanged(isOwn);
         }
     }
@@ -345,24 +356,31 @@ final class CopyEntries implements ObjectMachine.Observer {
         if (activation.migrates() && stamp == LogEntry.Timestamp.UNKNOWN && machine.time().millis() != 0) {
             // The trial of the migration had a time. Without one the migration might fail, and stop every copy.
             if (isOwn) {
-                String why = "the log records no time now, and the migration may need one";
-                parts.status().warn(CopyStatus.Concern.ACTIVATION, "cannot activate its version: " + why);
-                rollout.refuse(new Failure.NotActive("the version is not activated: " + why), System.nanoTime());
+                refuseActivation("the log records no time now, and the migration may need one");
             }
             return;
         }
-        if (activation.migrates()) {
-            machine.requireMigration(activation.generation(), activation.schema());
-        }
+        int generation = machine.generation();
         int before = machine.activeNumber();
-        if (!machine.activate(activation.generation(), activation.schema(), stamp)) {
+        write(() -> {
+            if (activation.migrates()) {
+                machine.requireMigration(activation.generation(), activation.schema());
+            }
+            machine.activate(activation.generation(), activation.schema(), stamp);
+        });
+        if (machine.generation() == generation) {
             return;
         }
         versionChanged(isOwn);
         if (!isReplay()) {
-            log.log(System.Logger.Level.INFO,
-                    () -> describeActivation(parts.name(), before, machine.activeNumber(), position()));
+            log(CopyEffect.Severity.INFO, describeActivation(parts.name(), before, machine.activeNumber(), position()));
         }
+    }
+
+    /** Gives up the present attempt to activate this process's version. */
+    void refuseActivation(String why) {
+        parts.status().warn(CopyStatus.Concern.ACTIVATION, "cannot activate its version: " + why);
+        rollout.refuse(new Failure.NotActive("the version is not activated: " + why), parts.nowNanos());
     }
 
     static String describeActivation(String name, int from, int to, String position) {
@@ -371,7 +389,7 @@ final class CopyEntries implements ObjectMachine.Observer {
     }
 
     private void versionChanged(boolean isOwn) {
-        rollout.onOtherActivation(System.nanoTime());
+        rollout.onOtherActivation(parts.nowNanos());
         if (isOwn || isReplay()) {
             schedule.require();
         }
@@ -394,9 +412,9 @@ final class CopyEntries implements ObjectMachine.Observer {
 
     private void proposal(long caller, Schema schema) {
         if (caller == parts.caller()) {
-            rollout.onProposed(System.nanoTime());
+            rollout.onProposed(parts.nowNanos());
         } else if (!isReplay() && !machine.canRun(schema)) {
-            notices.send(new Notice.Objection(caller));
+            parts.submit(new Notice.Objection(caller));
         }
     }
 
@@ -409,13 +427,6 @@ final class CopyEntries implements ObjectMachine.Observer {
         }
     }
 
-    /** Says that all values of an instance were applied. */
-    void end(LogId of, long last) {
-        if (checks.onEnd(of, last) || !parts.gate().isOpen() && last >= replayed) {
-            wake.run();
-        }
-    }
-
     @Override
     public boolean isReplay() {
         return instance <= replayed;
@@ -423,24 +434,44 @@ final class CopyEntries implements ObjectMachine.Observer {
 
     @Override
     public void emitted(Object event) {
-        if (!isReplay() && !parts.listeners().isEmpty()) {
+        if (!isReplay()) {
             events.add(event);
         }
     }
 
+    @Override
+    public void usedOutdatedTime(long millis) {
+        outdatedMillis = millis;
+    }
+
+    @Override
+    public void threw(String command, Exception failure, boolean isOfTimer) {
+        thrown.add(new Thrown(command, failure, isOfTimer));
+    }
+
     private void tellEvents() {
+        long doubted = parts.agreement().doubted();
         for (int i = 0; i < events.size() && wrongAt == 0; i++) {
-            parts.listeners().tell(
-                    new Listeners.Emitted(logId, instance, index, hasTime() ? machine.time().millis() : 0,
-                            events.get(i)),
-                    parts.agreement().hold());
+            CopyEffect.Event event =
+                    new CopyEffect.Event(logId, instance, index, hasTime() ? machine.time().millis() : 0,
+                            events.get(i));
+            if (doubted == 0) {
+                parts.emit(event);
+            } else {
+                parts.held().hold(doubted, event);
+            }
         }
         events.clear();
     }
 
-    @Override
-    public void usedOutdatedTime(long millis) {
-        if (!isReplay() && !parts.status().has(CopyStatus.Concern.TIME)) {
+    private void reportObserved() {
+        for (int i = 0; i < thrown.size(); i++) {
+            report(thrown.get(i));
+        }
+        thrown.clear();
+        long millis = outdatedMillis;
+        outdatedMillis = 0;
+        if (millis != 0 && !isReplay() && !parts.status().has(CopyStatus.Concern.TIME)) {
             parts.status().warn(CopyStatus.Concern.TIME, "runs commands at its last known time, "
                     + Instant.ofEpochMilli(millis) + ", because the log records no time now. Timers do not fire, and "
                     + "new timers may fire early. Run 'synod upgrade' if the log is below protocol level 3; otherwise "
@@ -448,18 +479,18 @@ final class CopyEntries implements ObjectMachine.Observer {
         }
     }
 
-    @Override
-    public void threw(String command, Exception failure, boolean isOfTimer) {
+    private void report(Thrown one) {
+        Exception failure = one.failure;
         if (failure instanceof Failure.ErrorThrown) {
-            errorNanos = System.nanoTime();
+            errorNanos = parts.nowNanos();
             parts.status().warn(CopyStatus.Concern.ERROR,
                     "goes on after the command at " + position() + ", which may be half done: " + failure.getMessage());
-        } else if (isOfTimer && !isReplay()) {
-            log.log(System.Logger.Level.WARNING, () -> "A timer of '" + parts.name() + "' has run " + command + " at "
+        } else if (one.isOfTimer && !isReplay()) {
+            log(CopyEffect.Severity.WARNING, "A timer of '" + parts.name() + "' has run " + one.command + " at "
                     + position() + ", which threw " + failure);
         }
-        if (checks.onThrow(instance, command, failure)) {
-            wake.run();
+        if (checks.onThrow(instance, one.command, failure)) {
+            wake();
         }
     }
 }

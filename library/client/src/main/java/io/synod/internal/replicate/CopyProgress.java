@@ -28,13 +28,10 @@ final class CopyProgress {
         return log;
     }
 
-    /** Says that a log was applied up to an instance. A log that continues the former one may name an instance that was applied already. */
+    /** Says that a log was applied up to an instance, which is 0 while the copy loads another state. */
     void reach(LogId of, long instance) {
         if (!of.equals(log)) {
             log = of;
-        }
-        if (instance <= applied) {
-            return;
         }
         applied = instance;
         for (Waiting query : takeThrough(instance)) {
@@ -69,11 +66,6 @@ final class CopyProgress {
         }
         reached.complete(applied);
         return reached;
-    }
-
-    /** Says that the copy loads another state, which may be an earlier one. */
-    void rewind() {
-        applied = 0;
     }
 
     /** Says that the copy has stopped, and fails all who wait for it. */

@@ -1,15 +1,19 @@
 package io.synod.internal.replicate;
 
 import io.synod.internal.Failure;
+import io.synod.role.Deterministic;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Says whether a copy answers, and what is wrong with it. Each problem is logged when it begins. Thread-safe. */
-final class CopyStatus {
-
-    private static final System.Logger log = System.getLogger(CopyStatus.class.getName());
+/**
+ * Says whether a copy answers, and what is wrong with it. Each problem is logged when it begins. Any thread may call
+ * the public methods.
+ */
+@Deterministic
+public final class CopyStatus {
 
     /** What can be wrong with a copy that has not stopped for good. */
     enum Concern {
@@ -34,62 +38,56 @@ final class CopyStatus {
     }
 
     private final String name;
-    private final Map<Concern, String> concerns = new ConcurrentSkipListMap<>();
+    private final Consumer<CopyEffect> out;
+    private final Map<Concern, String> concerns = new EnumMap<>(Concern.class);
     private volatile @Nullable RuntimeException failure;
     private volatile @Nullable String unavailable;
+    private volatile List<String> warnings = List.of();
     private volatile boolean closed;
     private long stateWarnings;
 
-    CopyStatus(String name) {
+    CopyStatus(String name, Consumer<CopyEffect> out) {
+        this.out = out;
         this.name = name;
     }
 
     /** Notes a problem, and returns whether there was none of its kind. */
-    synchronized boolean warn(Concern concern, String text) {
+    boolean warn(Concern concern, String text) {
         String line = "this copy of '" + name + "' " + text;
         String before = concerns.put(concern, line);
         refresh();
         if (!line.equals(before) && !closed) {
             boolean isGrave = concern == Concern.STUCK || concern == Concern.DIFFERS || concern == Concern.STATE
                     || concern == Concern.ERROR;
-            log.log(isGrave ? System.Logger.Level.ERROR : System.Logger.Level.WARNING, () -> "T" + line.substring(1));
+            out.accept(new CopyEffect.Log(isGrave ? CopyEffect.Severity.ERROR : CopyEffect.Severity.WARNING,
+                    "T" + line.substring(1)));
         }
         return before == null;
     }
 
     /** Notes that the state cannot be stored, and returns whether that is news. */
-    synchronized boolean warnOfState(RuntimeException why) {
+    boolean warnOfState(RuntimeException why) {
         stateWarnings++;
         return warn(Concern.STATE, "takes no snapshots, because its state cannot be stored: "
                 + (why instanceof IllegalArgumentException ? why.getMessage() : why));
     }
 
-    /**
-     * Returns an action to run once the present state has proved storable. The action ends the warning that the state cannot be
-     * stored, unless that warning was given again in the meantime, for a later state.
-     */
-    synchronized Runnable onceStorable() {
-        long warningsSoFar = stateWarnings;
-        return () -> clearState(warningsSoFar);
-    }
-
-    private synchronized void clearState(long warningsSoFar) {
-        if (stateWarnings == warningsSoFar) {
-            clear(Concern.STATE);
-        }
+    /** Returns how often the state was found unstorable. */
+    long stateWarnings() {
+        return stateWarnings;
     }
 
     void clear(Concern concern) {
-        if (concerns.containsKey(concern)) {
-            synchronized (this) {
-                concerns.remove(concern);
-                refresh();
-            }
+        if (concerns.remove(concern) != null) {
+            refresh();
         }
     }
 
     private void refresh() {
         unavailable = concerns.getOrDefault(Concern.STUCK, concerns.get(Concern.DIFFERS));
+        warnings = concerns.entrySet().stream()
+                .filter(concern -> concern.getKey() != Concern.STUCK && concern.getKey() != Concern.DIFFERS)
+                .map(Map.Entry::getValue).toList();
     }
 
     boolean has(Concern concern) {
@@ -100,8 +98,8 @@ final class CopyStatus {
     void stop(RuntimeException why) {
         failure = why;
         if (!closed) {
-            log.log(System.Logger.Level.ERROR,
-                    () -> "This copy of '" + name + "' has stopped, and answers no call: " + why.getMessage());
+            out.accept(new CopyEffect.Log(CopyEffect.Severity.ERROR,
+                    "This copy of '" + name + "' has stopped, and answers no call: " + why.getMessage()));
         }
     }
 
@@ -109,25 +107,24 @@ final class CopyStatus {
         closed = true;
     }
 
-    boolean isClosed() {
+    /** Returns whether the application has closed the copy. */
+    public boolean isClosed() {
         return closed;
     }
 
     /** Returns why this copy has stopped for good, in one line; null while it runs. */
-    @Nullable
-    String whyStopped() {
+    public @Nullable String whyStopped() {
         RuntimeException why = failure;
         return why == null ? null : "this copy of '" + name + "' has stopped: " + why.getMessage();
     }
 
     /** Returns why this copy answers nothing, for now or for good; null if it answers. */
-    @Nullable
-    String whyUnavailable() {
+    public @Nullable String whyUnavailable() {
         return failure == null ? unavailable : whyStopped();
     }
 
     /** Throws why this copy has stopped, if it has. */
-    void requireRunning() {
+    public void requireRunning() {
         String why = whyStopped();
         if (why != null) {
             throw new Failure(why, failure);
@@ -135,7 +132,7 @@ final class CopyStatus {
     }
 
     /** Throws why this copy answers nothing, if that is so. */
-    void requireAvailable() {
+    public void requireAvailable() {
         String why = whyUnavailable();
         if (why != null) {
             throw new Failure(why, failure);
@@ -143,9 +140,7 @@ final class CopyStatus {
     }
 
     /** Returns a line for each problem with which the copy goes on answering. */
-    List<String> warnings() {
-        return closed || failure != null ? List.of() : concerns.entrySet().stream()
-                .filter(concern -> concern.getKey() != Concern.STUCK && concern.getKey() != Concern.DIFFERS)
-                .map(Map.Entry::getValue).toList();
+    public List<String> warnings() {
+        return closed || failure != null ? List.of() : warnings;
     }
 }

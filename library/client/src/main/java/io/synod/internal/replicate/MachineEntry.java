@@ -3,6 +3,7 @@ package io.synod.internal.replicate;
 import io.synod.internal.state.StateReader;
 import io.synod.internal.state.StateWriter;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.role.Deterministic;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Writes and reads the values of one object in the log. Each has a mark, the object's name, the sender, a number, and a command or a
  * notice. Reading passes over other values, and over those of other objects.
  */
-final class MachineEntry {
+@Deterministic
+public final class MachineEntry {
 
     /** A notice has this number. The numbers of a sender's commands begin at 0. */
     static final long NOTICE = -1;
@@ -31,7 +33,7 @@ final class MachineEntry {
     private final byte[] quietHead;
 
     /** @throws IllegalArgumentException if the name is empty or too long */
-    MachineEntry(String name) {
+    public MachineEntry(String name) {
         head = ObjectLayout.head(name, false);
         quietHead = ObjectLayout.head(name, true);
     }
@@ -42,12 +44,14 @@ final class MachineEntry {
                 && Arrays.equals(value.array(), from, from + start.length, start, 0, start.length);
     }
 
-    byte[] write(long caller, long number, byte[] command) {
+    /** Returns the value of a command. */
+    public byte[] write(long caller, long number, byte[] command) {
         return ByteBuffer.allocate(head.length + 2 * Long.BYTES + command.length).put(head).putLong(caller)
                 .putLong(number).put(command).array();
     }
 
-    byte[] write(long caller, Notice notice) {
+    /** Returns the value of a notice. */
+    public byte[] write(long caller, Notice notice) {
         StateWriter out = new StateWriter();
         out.writeRaw(notice.isQuiet() ? quietHead : head);
         out.writeLong(caller);

@@ -31,9 +31,4 @@ final class Notices {
         });
         return place;
     }
-
-    /** Submits a notice whose loss does no harm, because whoever waits for it asks again. */
-    void send(Notice notice) {
-        var unused = submit(notice);
-    }
 }

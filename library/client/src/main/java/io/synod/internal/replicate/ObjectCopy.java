@@ -21,9 +21,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -378,7 +378,7 @@ public final class ObjectCopy<T> {
         }
     }
 
-    void restoreFormer(byte[] snapshot, @Nullable Random order) {
+    void restoreFormer(byte[] snapshot, @Nullable RandomGenerator order) {
         if (state == null) {
             restoreByItself(snapshot);
         } else {

@@ -4,9 +4,10 @@ import io.synod.internal.Failure;
 import io.synod.internal.state.Fingerprint;
 import io.synod.internal.state.StateReader;
 import io.synod.internal.state.StateWriter;
+import io.synod.role.Deterministic;
 import java.util.List;
 import java.util.Objects;
-import java.util.Random;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * outcomes. Copies that were given the same entries are equal, whichever version's code they run. Only {@link #encode},
  * {@link #activeNumber} and the questions about versions are thread-safe, and {@link #query} may run beside other queries.
  */
+@Deterministic
 public final class ObjectMachine<T> {
 
     /** This name stands before the generation of a command, and before a notice. Libraries without versions stop at it. */
@@ -422,7 +424,7 @@ public final class ObjectMachine<T> {
      * @param order draws the order of the elements of unordered sets and maps; null for the stored order
      * @throws IllegalArgumentException if this process's code cannot run the snapshot's version, or the bytes are damaged
      */
-    public void restore(byte[] snapshot, @Nullable Random order) {
+    public void restore(byte[] snapshot, @Nullable RandomGenerator order) {
         StateReader in = order == null ? new StateReader(snapshot) : StateReader.shuffling(snapshot, order);
         if (in.readByte() != FORMAT) {
             throw new IllegalArgumentException("it was written by a later version of this library");
@@ -440,7 +442,7 @@ public final class ObjectMachine<T> {
     }
 
     /** Takes over a state that describes no version: one of formats 1 and 2, or what an object that writes its own snapshots wrote. */
-    public void restoreFormer(byte[] snapshot, @Nullable Random order) {
+    public void restoreFormer(byte[] snapshot, @Nullable RandomGenerator order) {
         forget();
         hasFormerState = true;
         bytes = snapshot.length;

@@ -3,9 +3,11 @@ package io.synod.internal.replicate;
 import io.synod.internal.state.StateReader;
 import io.synod.internal.state.StateWriter;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.role.Deterministic;
 import org.jspecify.annotations.Nullable;
 
 /** The log's time as an object has it, with the object's timers. It moves with the object's own entries. Not thread-safe. */
+@Deterministic
 final class ObjectTime {
 
     /** A time that is earlier by no more than this comes from another leader or from a clock's slight adjustment, and is ignored. */

@@ -10,6 +10,7 @@ import io.synod.protocol.Bytes;
 import io.synod.submission.CallBatcher;
 import io.synod.submission.ValueOutcome;
 import java.lang.reflect.Method;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,22 +43,15 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     private static final long LOOK_MILLIS = 5;
     private static final long LOCK_MILLIS = 100;
 
-    /** A copy whose state is larger leaves no snapshot when it is closed, because that would take too long. */
-    private static final long PARTING_BYTES_MAX = 8L << 20;
-
     private final ObjectCopy<T> copy;
     private final MachineEntry layout;
     private final Appender appender;
-    private final CopyParts parts;
+    private final long caller = new SecureRandom().nextLong();
+    private final CopyRunner runner;
+    private final CopyMachine machine;
     private final ConcurrentHashMap<Long, Call> calls;
     private final AtomicLong numbers = new AtomicLong();
-    private final Notices notices;
-    private final SnapshotSchedule schedule;
-    private final CopyEntries entries;
-    private final CopyLoop loop;
-    private final CopyWatch watch;
     private final CallBatcher<Long> turns;
-    private final long deadlineNanos;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** Collects the commands of a turn. Only the thread that begins the turn uses it. */
@@ -72,21 +67,14 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         this.copy = copy;
         this.layout = new MachineEntry(name);
         this.appender = appender;
-        this.deadlineNanos = appender.deadlineNanos();
-        this.parts = CopyParts.of(name);
-        this.calls = parts.calls();
-        this.notices = new Notices(name, parts.caller(), appender);
-        SnapshotStore snapshots = new SnapshotStore(learners, name);
-        this.schedule = new SnapshotSchedule(name, snapshots, parts.status(), System::nanoTime);
-        this.entries = new CopyEntries(parts, copy, schedule, notices, deadlineNanos);
-        this.loop = new CopyLoop(parts, entries, learners, local, snapshots, schedule);
-        this.watch = new CopyWatch(parts, entries, notices, local.readPoints()::ask, deadlineNanos);
+        this.runner = new CopyRunner(name, caller, copy, appender.deadlineNanos(), new Notices(name, caller, appender),
+                local, learners);
+        this.machine = runner.machine();
+        this.calls = runner.calls();
         this.turns = new CallBatcher<>(
-                new ReadBarrier(local.readPoints()::ask, parts.progress(), ReadBarrier.PATIENCE)::pass,
+                new ReadBarrier(local.readPoints()::ask, runner.progress(), ReadBarrier.PATIENCE)::pass,
                 this::submitTurn);
-        entries.wakeBy(watch::wake);
-        watch.start(loop::reload, loop::halt);
-        loop.start();
+        runner.start();
     }
 
     /**
@@ -113,14 +101,14 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     private Call submit(Invocation call, Sending sending) {
         requireUsable();
         Call waiting = new Call();
-        if (parts.gate().isOpen()) {
+        if (runner.gate().isOpen()) {
             submit(call, sending, waiting);
             return waiting;
         }
         // The caller may change the arguments meanwhile, and the active version is not known yet.
         byte[] kept = copy.encode(call);
         try {
-            parts.gate().pass(ValueGroup.roomOf(kept.length), () -> submitLate(kept, sending, waiting),
+            runner.gate().pass(ValueGroup.roomOf(kept.length), () -> submitLate(kept, sending, waiting),
                     waiting::completeExceptionally);
         } catch (InterruptedException e) {
             interrupted(waiting);
@@ -150,7 +138,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         long number = numbers.getAndIncrement();
         byte[] entry;
         try {
-            entry = layout.write(parts.caller(), number, entries.machine().encode(call));
+            entry = layout.write(caller, number, machine.object().encode(call));
         } catch (Failure.NotActive e) {
             waiting.completeExceptionally(e);
             return;
@@ -202,33 +190,27 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     private void decided(long number, Call waiting, ValueOutcome outcome) {
         Failure failure = Failure.of(outcome);
         if (failure != null) {
-            fail(number, failure);
+            runner.fail(number, failure);
         } else if (outcome instanceof ValueOutcome.Decided decided) {
             waiting.decided(decided.instance());
-            if (waiting.isWithin(loop.restored())) {
-                fail(number, CopyLoop.missed());
+            Failure missed = machine.whyUnanswered(decided.instance());
+            if (missed != null) {
+                runner.fail(number, missed);
             }
         }
     }
 
     /** Fails a call that came while the copy stopped, because that call would otherwise wait for ever. */
     private void requireOutcome(long number, Call waiting) {
-        String stopped = parts.status().whyStopped();
+        String stopped = machine.status().whyStopped();
         if (stopped != null && !waiting.isDone()) {
-            fail(number, new Failure.OutcomeUnknown(stopped + "; the command may still run elsewhere"));
-        }
-    }
-
-    private void fail(long number, Failure failure) {
-        Call failed = calls.remove(number);
-        if (failed != null) {
-            failed.completeExceptionally(failure);
+            runner.fail(number, new Failure.OutcomeUnknown(stopped + "; the command may still run elsewhere"));
         }
     }
 
     private void requireUsable() {
-        parts.status().requireRunning();
-        if (loop.isThisThread()) {
+        machine.status().requireRunning();
+        if (runner.isApplying()) {
             throw new IllegalStateException("a command must not call the replicated object: it would wait for itself");
         }
     }
@@ -249,18 +231,18 @@ public final class ReplicatedObject<T> implements AutoCloseable {
             awaitCurrent();
         }
         CallResult result;
-        CompletableFuture<Void> confirmed;
+        Call confirmed;
         lockForReading();
         try {
-            result = entries.machine().query(call);
-            confirmed = parts.agreement().hold();
-            parts.status().requireAvailable();
+            result = machine.object().query(call);
+            confirmed = machine.isInDoubt() ? callMachine((called, number) -> called.onQuery(number, result)) : null;
+            machine.status().requireAvailable();
         } finally {
-            parts.lock().readLock().unlock();
+            runner.queryLock().unlock();
         }
         if (confirmed != null) {
             appender.submitAll();
-            awaitConfirmation(confirmed);
+            await(confirmed);
         }
         return result;
     }
@@ -268,10 +250,10 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     /** Waits until the copy has every command that returned before. */
     private void awaitCurrent() {
         appender.submitAll();
-        if (!parts.gate().isOpen()) {
+        if (!runner.gate().isOpen()) {
             CompletableFuture<Boolean> open = new CompletableFuture<>();
             try {
-                parts.gate().pass(0, () -> open.complete(true), open::completeExceptionally);
+                runner.gate().pass(0, () -> open.complete(true), open::completeExceptionally);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -285,9 +267,9 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         boolean wasInterrupted = false;
         try {
             while (true) {
-                parts.status().requireAvailable();
+                machine.status().requireAvailable();
                 try {
-                    if (parts.lock().readLock().tryLock(LOCK_MILLIS, TimeUnit.MILLISECONDS)) {
+                    if (runner.queryLock().tryLock(LOCK_MILLIS, TimeUnit.MILLISECONDS)) {
                         return;
                     }
                 } catch (InterruptedException e) {
@@ -301,19 +283,21 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         }
     }
 
-    private void awaitConfirmation(CompletableFuture<Void> confirmed) {
-        if (!await(confirmed.thenApply(none -> true).completeOnTimeout(false, deadlineNanos, TimeUnit.NANOSECONDS))) {
-            throw new Failure("a command has thrown at this copy of '" + parts.name()
-                    + "', and the cluster does not answer, so it is unknown "
-                    + "whether the command has thrown at the other copies too");
-        }
+    /** Gives the machine a call that it answers by its number, and that is no command. */
+    private Call callMachine(ObjLongConsumer<CopyMachine> call) {
+        long number = numbers.getAndIncrement();
+        Call waiting = new Call();
+        var unused = waiting.take();
+        calls.put(number, waiting);
+        runner.tell(called -> call.accept(called, number));
+        return waiting;
     }
 
     /** Returns the number of the active version, after all that returned before. */
     public int activeVersion() {
         requireUsable();
         awaitCurrent();
-        return entries.machine().activeNumber();
+        return machine.object().activeNumber();
     }
 
     /**
@@ -324,17 +308,13 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     public void activate() {
         requireUsable();
         awaitCurrent();
-        CompletableFuture<Void> activated = entries.rollout().request();
-        watch.wake();
-        // The copy may have stopped just before the request.
-        requireUsable();
-        await(activated.thenApply(none -> true));
+        await(callMachine(CopyMachine::requestActivation));
     }
 
     /** Adds a listener of events, and returns what removes it. It waits a moment for the copy to know where the log ends now. */
-    public Runnable listen(Consumer<Listeners.Emitted> listener) {
-        Runnable removal = parts.listeners().add(listener);
-        entries.present().copy().completeOnTimeout(null, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS).join();
+    public Runnable listen(Consumer<CopyEffect.Event> listener) {
+        Runnable removal = runner.listeners().add(listener);
+        runner.present().copy().completeOnTimeout(null, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS).join();
         return removal;
     }
 
@@ -359,7 +339,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
 
     /** Returns the last instance of the log whose commands have all run at this copy; 0 for none. */
     public long applied() {
-        return parts.progress().applied();
+        return runner.progress().applied();
     }
 
     /** Returns whether {@link #close} has been called. */
@@ -369,12 +349,12 @@ public final class ReplicatedObject<T> implements AutoCloseable {
 
     /** Returns why this copy answers nothing, in one line; null while it answers, and once it is closed. */
     public @Nullable String whyFailed() {
-        return parts.status().isClosed() ? null : parts.status().whyUnavailable();
+        return machine.status().isClosed() ? null : machine.status().whyUnavailable();
     }
 
     /** Returns a line for each problem with which this copy goes on answering. */
     public List<String> warnings() {
-        return parts.status().warnings();
+        return machine.status().warnings();
     }
 
     /** Stops this copy, and no other. It first waits up to a second each for commands of {@link Sending#WITH_NEXT}, and for a snapshot. */
@@ -389,27 +369,20 @@ public final class ReplicatedObject<T> implements AutoCloseable {
             last.handle((result, thrown) -> true).completeOnTimeout(false, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)
                     .join();
         }
-        if (parts.gate().isOpen() && !loop.isThisThread()) {
+        if (runner.gate().isOpen() && !runner.isApplying()) {
             leaveSnapshot();
-            notices.send(new Notice.Farewell());
+            runner.tell(CopyMachine::sayFarewell);
         }
-        loop.close();
-        watch.close();
-        schedule.close();
-        parts.listeners().close();
+        runner.close();
     }
 
-    /** The next process then need not run the commands again. */
     private void leaveSnapshot() {
-        ObjectMachine<?> machine = entries.machine();
-        if (schedule.unsavedBytes() > 0 && machine.bytes() + schedule.unsavedBytes() <= PARTING_BYTES_MAX) {
-            schedule.require();
-        }
+        runner.tell(CopyMachine::prepareToClose);
         appender.submitAll();
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MILLIS_MAX);
-        while (machine.isWhole() && schedule.isPending() && parts.gate().isOpen() && System.nanoTime() - end < 0
+        while (runner.ask(CopyMachine::isSnapshotPending) && System.nanoTime() - end < 0
                 && !Thread.currentThread().isInterrupted()) {
-            watch.wake();
+            runner.wake();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
         }
     }

@@ -1,17 +1,18 @@
 package io.synod.internal.replicate;
 
 import io.synod.internal.Failure;
+import io.synod.role.Deterministic;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Decides when a copy whose code is ahead of the active version activates its own. It proposes that version in the log, and activates
  * it if no copy objects in time. A timely objection may stand behind a backlog, so after the wait the copy proposes once more, and reads
- * the log up to that second proposal. The wait is only a courtesy: a copy that objects too late stops at the activation. Thread-safe.
+ * the log up to that second proposal. The wait is only a courtesy: a copy that objects too late stops at the activation.
  */
+@Deterministic
 final class Rollout {
 
     /** Running copies have so long to object. */
@@ -25,42 +26,43 @@ final class Rollout {
 
     /** What the copy is to do now. */
     enum Step {
-        NONE, PROPOSE, CATCH_UP, ACTIVATE
+        NONE, PROPOSE, ACTIVATE
     }
 
     private enum State {
-        IDLE, PROPOSED, AWAITING_OBJECTIONS, CATCHING_UP, TRYING, ACTIVATING
+        IDLE, PROPOSED, AWAITING_OBJECTIONS, CATCHING_UP, CAUGHT_UP, TRYING, ACTIVATING
     }
 
     private final boolean isAutomatic;
-    private final List<CompletableFuture<Void>> requests = new ArrayList<>();
+    private final Consumer<CopyEffect> out;
+    /** Holds the numbers of the calls that wait for the activation. */
+    private final List<Long> requests = new ArrayList<>();
     private State state = State.IDLE;
-    private CompletableFuture<?> caughtUp = new CompletableFuture<>();
     private long dueNanos;
     private long retryNanos = RETRY_NANOS_MIN;
     private boolean wasRefused;
 
-    Rollout(boolean isAutomatic, long nowNanos) {
+    Rollout(boolean isAutomatic, long nowNanos, Consumer<CopyEffect> out) {
+        this.out = out;
         this.isAutomatic = isAutomatic;
         this.dueNanos = nowNanos;
     }
 
-    /** Asks for the activation. The future fails with a {@link Failure} if it is refused. */
-    synchronized CompletableFuture<Void> request() {
-        requests.add(new CompletableFuture<>());
-        return requests.getLast();
+    /** Takes a call that asks for the activation. The call fails if the activation is refused. */
+    void request(long number) {
+        requests.add(number);
     }
 
     /** Returns whether calls should wait, since the version may be activated in a moment. */
-    synchronized boolean isUndecided() {
+    boolean isUndecided() {
         return isAutomatic && !wasRefused;
     }
 
     /** @param isAhead whether the code is still ahead of the active version */
-    synchronized Step next(boolean isAhead, long nowNanos) {
+    Step next(boolean isAhead, long nowNanos) {
         boolean isDue = nowNanos - dueNanos >= 0;
         if (!isAhead) {
-            requests.forEach(request -> request.complete(null));
+            requests.forEach(number -> out.accept(new CopyEffect.Answer(number, new CallResult(null, null))));
             requests.clear();
             state = State.IDLE;
         } else if (state == State.IDLE && (!requests.isEmpty() || isAutomatic && isDue)) {
@@ -68,9 +70,8 @@ final class Rollout {
             return Step.PROPOSE;
         } else if (state == State.AWAITING_OBJECTIONS && isDue) {
             enter(State.CATCHING_UP, nowNanos + LOST_NANOS);
-            caughtUp = new CompletableFuture<>();
-            return Step.CATCH_UP;
-        } else if (state == State.CATCHING_UP && caughtUp.state() == Future.State.SUCCESS) {
+            return Step.PROPOSE;
+        } else if (state == State.CAUGHT_UP) {
             enter(State.TRYING, nowNanos + LOST_NANOS);
             return Step.ACTIVATE;
         } else if (state != State.IDLE && isDue) {
@@ -85,20 +86,17 @@ final class Rollout {
         dueNanos = untilNanos;
     }
 
-    /** Says that this copy's proposal is in the log. */
-    synchronized void onProposed(long nowNanos) {
+    /** Says that this copy has read one of its own proposals in the log. */
+    void onProposed(long nowNanos) {
         if (state == State.PROPOSED) {
             enter(State.AWAITING_OBJECTIONS, nowNanos + OBJECTIONS_NANOS);
+        } else if (state == State.CATCHING_UP) {
+            state = State.CAUGHT_UP;
         }
     }
 
-    /** Answers {@link Step#CATCH_UP} with a future that is completed once the copy has applied its second proposal. */
-    synchronized void onCatchingUp(CompletableFuture<?> applied) {
-        caughtUp = applied;
-    }
-
     /** Says that the trial of {@link Step#ACTIVATE} has passed, and returns whether the activation is to be submitted. */
-    synchronized boolean onTried(long nowNanos) {
+    boolean onTried(long nowNanos) {
         if (state != State.TRYING) {
             return false;
         }
@@ -107,21 +105,22 @@ final class Rollout {
     }
 
     /** Says that a copy objects to this copy's proposal. */
-    synchronized void onObjection(long nowNanos) {
-        if (state == State.AWAITING_OBJECTIONS || state == State.CATCHING_UP || state == State.TRYING) {
+    void onObjection(long nowNanos) {
+        if (state == State.AWAITING_OBJECTIONS || state == State.CATCHING_UP || state == State.CAUGHT_UP
+                || state == State.TRYING) {
             refuse(new Failure.NotActive(
                     "a process with an older version still runs a copy; the version is not activated"), nowNanos);
         }
     }
 
     /** Says that an activation of another version came first, so that this one is proposed again. */
-    synchronized void onOtherActivation(long nowNanos) {
+    void onOtherActivation(long nowNanos) {
         enter(State.IDLE, nowNanos);
     }
 
     /** Gives the present attempt up. */
-    synchronized void refuse(Failure why, long nowNanos) {
-        requests.forEach(request -> request.completeExceptionally(why));
+    void refuse(Failure why, long nowNanos) {
+        requests.forEach(number -> out.accept(new CopyEffect.Fail(number, why)));
         requests.clear();
         wasRefused = true;
         enter(State.IDLE, nowNanos + retryNanos);

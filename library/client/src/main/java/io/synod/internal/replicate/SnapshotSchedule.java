@@ -1,29 +1,24 @@
 package io.synod.internal.replicate;
 
-import io.synod.internal.Failure;
 import io.synod.protocol.LogId;
-import io.synod.runtime.Threads;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
+import io.synod.role.Deterministic;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a copy gives learners a snapshot. A snapshot is due after a number of instances or bytes of the log. It is also due each day in
- * which the log grew, because learners drop old values. No snapshot is due if another copy has stored one meanwhile. The thread that applies
- * the log uses the schedule; any thread may ask whether a snapshot is due, or require one.
+ * Decides when a copy gives learners a snapshot. A snapshot is due after a number of instances or bytes of the log. It
+ * is also due each day in which the log grew, because learners drop old values. No snapshot is due if another copy has
+ * stored one meanwhile. A snapshot is stored only after it has passed its own check, and the other copies have agreed.
  */
+@Deterministic
 final class SnapshotSchedule {
 
     private static final long INSTANCES = 100_000;
     private static final long BYTES = 64L << 20;
-    private static final Duration AGE = Duration.ofDays(1);
+    private static final long AGE_MILLIS = TimeUnit.DAYS.toMillis(1);
     private static final long LOOK_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -31,32 +26,39 @@ final class SnapshotSchedule {
     private enum State {
         /** No snapshot is due. */
         IDLE,
-        /** Learners are being asked whether another copy has stored a newer snapshot, or a snapshot is being sent. */
-        BUSY,
+        /** Learners are being asked whether another copy has stored a newer snapshot. */
+        LOOKING,
         /** A snapshot is due at the next check. */
-        DUE
+        DUE,
+        /** A snapshot is being written and verified. */
+        TAKING,
+        /** A verified snapshot waits for the verdict of its check. */
+        VERIFIED,
+        /** A snapshot is being sent to learners. */
+        STORING
     }
 
-    private final String name;
-    private final SnapshotStore store;
+    private enum Verdict {
+        OPEN, RIGHT, ABANDONED
+    }
+
     private final CopyStatus status;
-    private final LongSupplier nanoTime;
+    private final RandomGenerator random;
+    private final Consumer<CopyEffect> out;
     /** This factor stretches the intervals, so that copies that began together are due one after the other. */
-    private final double share = 1 + ThreadLocalRandom.current().nextDouble() / 2;
-    private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
+    private final double share;
+    private State state = State.IDLE;
     /** The newest snapshot is at this instance. */
-    private volatile long instance;
+    private long instance;
     /** Learners are asked for their newest snapshot at this time at the latest. */
-    private volatile long lookNanos;
+    private long lookNanos;
     /** Nothing is done before this time, because the last snapshot could not be stored. */
-    private volatile long pausedUntilNanos;
-    private volatile long pauseNanos = RETRY_NANOS;
-    private volatile @Nullable Thread background;
-    private volatile boolean isRequired;
-
+    private long pausedUntilNanos;
+    private long pauseNanos = RETRY_NANOS;
+    private boolean isRequired;
+    private boolean areDiskless;
     /** The object's commands since the newest snapshot have this many bytes. */
-    private volatile long unsavedBytes;
-
+    private long unsavedBytes;
     private long completedNanos;
     /** Is true if the next question to learners was put off. */
     private boolean isPutOff;
@@ -64,20 +66,24 @@ final class SnapshotSchedule {
     private long countedFrom;
     private long bytes;
 
-    /** @param nanoTime a monotonic clock */
-    SnapshotSchedule(String name, SnapshotStore store, CopyStatus status, LongSupplier nanoTime) {
-        this.name = name;
-        this.store = store;
-        this.status = status;
-        this.nanoTime = nanoTime;
-        pausedUntilNanos = nanoTime.getAsLong();
-        completedNanos = pausedUntilNanos;
-        // The first question is due at once, because a series of short processes would otherwise never store a snapshot.
-        lookNanos = pausedUntilNanos;
-    }
+    /** These fields describe the question or the snapshot that is under way. */
+    private long pendingInstance;
 
-    private void lookLater() {
-        lookNanos = nanoTime.getAsLong() + (long) (share * LOOK_NANOS);
+    private boolean wasMuch;
+    private LogId pendingLog = LogId.UNKNOWN;
+    private ObjectMachine.@Nullable Saved pendingState;
+    private Verdict verdict = Verdict.OPEN;
+    private long stateWarnings;
+
+    SnapshotSchedule(CopyStatus status, RandomGenerator random, long nowNanos, Consumer<CopyEffect> out) {
+        this.status = status;
+        this.random = random;
+        this.out = out;
+        share = 1 + random.nextDouble() / 2;
+        pausedUntilNanos = nowNanos;
+        completedNanos = nowNanos;
+        // The first question is due at once, or a series of short processes would never store a snapshot.
+        lookNanos = nowNanos;
     }
 
     /** Says that the copy has restored the snapshot at this instance. */
@@ -85,6 +91,11 @@ final class SnapshotSchedule {
         instance = at;
         unsavedBytes = 0;
         isRequired = false;
+    }
+
+    /** Says whether the learners, when they were last asked, had no disks, and so keep no snapshots. */
+    void onDiskless(boolean diskless) {
+        areDiskless = diskless;
     }
 
     /** Makes a snapshot due at once. */
@@ -97,13 +108,15 @@ final class SnapshotSchedule {
         unsavedBytes = 0;
     }
 
-    /** Counts a value of the log. */
+    /** Counts the bytes of a value of the log. */
     void read(int count) {
         bytes += count;
     }
 
-    /** Counts a command of the object. A learner appends those to the checkpoint, so that its instance does not tell how old the state is. */
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread at a time applies the log
+    /**
+     * Counts the bytes of a command of the object. A learner appends commands to the checkpoint, so the checkpoint's
+     * instance does not tell how old its snapshot is.
+     */
     void command(int count) {
         unsavedBytes += count;
     }
@@ -113,144 +126,141 @@ final class SnapshotSchedule {
     }
 
     /** Returns whether this copy should take a snapshot at a check. */
-    boolean isDue() {
-        State now = state.get();
-        return now == State.DUE
-                || now == State.IDLE && (isRequired || unsavedBytes >= share * BYTES) && !store.areDiskless()
-                        && nanoTime.getAsLong() - pausedUntilNanos >= 0;
+    boolean isDue(long nowNanos) {
+        return state == State.DUE || state == State.IDLE && (isRequired || unsavedBytes >= share * BYTES)
+                && !areDiskless && nowNanos - pausedUntilNanos >= 0;
     }
 
     /** Returns whether a snapshot is due or under way. */
-    boolean isPending() {
-        return state.get() == State.BUSY || isDue();
+    boolean isPending(long nowNanos) {
+        return state != State.IDLE || isDue(nowNanos);
     }
 
     /** Says that the copy has applied an instance, and asks learners whether a snapshot is due if that may be so. */
-    void complete(long last) {
+    void complete(long last, long nowNanos) {
         if (countedFrom != instance) {
             countedFrom = instance;
             bytes = 0;
         }
-        if (state.get() == State.IDLE && !isRequired && last > instance && maybeDue(last)) {
-            state.set(State.BUSY);
+        if (state == State.IDLE && !isRequired && last > instance && maybeDue(last, nowNanos)) {
+            state = State.LOOKING;
             isPutOff = false;
-            boolean isMuch = bytes >= share * BYTES;
-            inBackground(() -> look(last, isMuch));
+            pendingInstance = last;
+            wasMuch = bytes >= share * BYTES;
+            lookLater(nowNanos);
+            out.accept(new CopyEffect.AskNewestSnapshot());
         }
     }
 
-    /**
-     * Takes a snapshot, and stores it once it is known to be good.
-     *
-     * @param current writes the state as it is
-     * @param agreed is completed if the other copies have the same state
-     */
-    void take(LogId log, long last, Supplier<ObjectMachine.Saved> current, CompletableFuture<Void> agreed) {
-        if (!log.isKnown() || state.getAndSet(State.BUSY) == State.BUSY) {
-            isRequired = true;
-            return;
-        }
-        isRequired = false;
-        unsavedBytes = 0;
-        try {
-            ObjectMachine.Saved saved = current.get();
-            Runnable storable = status.onceStorable();
-            inBackground(() -> store(log, last, saved, storable, agreed));
-        } catch (RuntimeException e) {
-            status.warnOfState(e);
-            tryLater();
-            state.set(State.IDLE);
-        }
-    }
-
-    private boolean maybeDue(long last) {
-        long now = nanoTime.getAsLong();
-        if (now - completedNanos > QUIET_NANOS && now - lookNanos >= 0 && !isPutOff) {
+    private boolean maybeDue(long last, long nowNanos) {
+        if (nowNanos - completedNanos > QUIET_NANOS && nowNanos - lookNanos >= 0 && !isPutOff) {
             // All copies see the end of a silence at once, so each waits a random time.
-            lookNanos = now + ThreadLocalRandom.current().nextLong(QUIET_NANOS);
+            lookNanos = nowNanos + random.nextLong(QUIET_NANOS);
             isPutOff = true;
         }
-        completedNanos = now;
-        return now - pausedUntilNanos >= 0
-                && (last - instance >= share * INSTANCES || bytes >= share * BYTES || now - lookNanos >= 0);
+        completedNanos = nowNanos;
+        return nowNanos - pausedUntilNanos >= 0
+                && (last - instance >= share * INSTANCES || bytes >= share * BYTES || nowNanos - lookNanos >= 0);
     }
 
-    private State look(long last, boolean isMuch) throws InterruptedException {
-        lookLater();
-        SnapshotStore.Newest newest = store.askNewest();
+    private void lookLater(long nowNanos) {
+        lookNanos = nowNanos + (long) (share * LOOK_NANOS);
+    }
+
+    /** Takes the newest snapshot that learners have; null if they keep none. */
+    void onNewest(SnapshotStore.@Nullable Newest newest) {
+        areDiskless = newest == null;
+        state = State.IDLE;
         if (newest == null) {
-            // Learners without a disk keep no snapshots.
-            instance = last;
-            return State.IDLE;
+            instance = pendingInstance;
+        } else if (newest.instance() == 0 || pendingInstance - newest.instance() >= INSTANCES / 2
+                || wasMuch && newest.instance() <= instance || newest.age().toMillis() >= AGE_MILLIS) {
+            state = State.DUE;
+        } else {
+            instance = newest.instance();
         }
-        if (newest.instance() == 0 || last - newest.instance() >= INSTANCES / 2
-                || isMuch && newest.instance() <= instance
-                || newest.age().compareTo(AGE) >= 0) {
-            return State.DUE;
-        }
-        instance = newest.instance();
-        return State.IDLE;
     }
 
-    private State store(LogId log, long at, ObjectMachine.Saved saved, Runnable storable,
-            CompletableFuture<Void> agreed) throws IOException, InterruptedException {
-        try {
-            saved.check().run();
-            storable.run();
-            agreed.get();
-        } catch (ExecutionException e) {
-            // The copy differs, and loads another state.
-            return State.IDLE;
-        } catch (RuntimeException e) {
-            status.warnOfState(e);
-            tryLater();
-            return State.IDLE;
+    /** Begins a snapshot at the check of an instance. Returns false if the snapshot must wait for a later check. */
+    boolean begin(LogId log, long at) {
+        isRequired = !log.isKnown() || state != State.IDLE && state != State.DUE;
+        if (isRequired) {
+            return false;
         }
-        store.store(log, at, saved.bytes());
+        state = State.TAKING;
+        verdict = Verdict.OPEN;
+        pendingLog = log;
+        pendingInstance = at;
+        unsavedBytes = 0;
+        return true;
+    }
+
+    /** Takes the snapshot that {@link #begin} has allowed. */
+    void onSaved(ObjectMachine.Saved saved) {
+        pendingState = saved;
+        stateWarnings = status.stateWarnings();
+        out.accept(new CopyEffect.VerifySnapshot(saved));
+    }
+
+    /** Says that the snapshot could not be written, or has not passed its check. */
+    void onUnstorable(RuntimeException why, long nowNanos) {
+        status.warnOfState(why);
+        tryLater(nowNanos);
+    }
+
+    /** Says that the snapshot has passed its check. That ends no warning which was given for a later state. */
+    void onVerified() {
+        if (status.stateWarnings() == stateWarnings) {
+            status.clear(CopyStatus.Concern.STATE);
+        }
+        state = State.VERIFIED;
+        storeIfAgreed();
+    }
+
+    /** Says whether this copy was found right at the check of an instance, or whether that check was given up. */
+    void onVerdict(long at, boolean isRight) {
+        if (at == pendingInstance && verdict == Verdict.OPEN) {
+            verdict = isRight ? Verdict.RIGHT : Verdict.ABANDONED;
+            storeIfAgreed();
+        }
+    }
+
+    /** Says that all checks were given up. */
+    void abandon() {
+        onVerdict(pendingInstance, false);
+    }
+
+    private void storeIfAgreed() {
+        if (state != State.VERIFIED || verdict == Verdict.OPEN) {
+            return;
+        }
+        state = verdict == Verdict.RIGHT ? State.STORING : State.IDLE;
+        if (state == State.STORING) {
+            out.accept(new CopyEffect.StoreSnapshot(pendingLog, pendingInstance, Objects.requireNonNull(pendingState)));
+        }
+        pendingState = null;
+    }
+
+    /** Says that a learner has taken the snapshot. */
+    void onStored(long nowNanos) {
         status.clear(CopyStatus.Concern.SNAPSHOTS);
-        instance = at;
+        state = State.IDLE;
+        instance = pendingInstance;
         pauseNanos = RETRY_NANOS;
-        lookLater();
-        return State.IDLE;
+        lookLater(nowNanos);
     }
 
-    private void tryLater() {
+    /** Says that learners have refused the question or the snapshot. */
+    void onFailed(String why, long nowNanos) {
+        status.warn(CopyStatus.Concern.SNAPSHOTS, "has not stored a snapshot, and tries again later: " + why);
+        tryLater(nowNanos);
+    }
+
+    private void tryLater(long nowNanos) {
+        state = State.IDLE;
+        pendingState = null;
         isRequired = true;
-        pause();
-    }
-
-    private void pause() {
-        pausedUntilNanos = nanoTime.getAsLong() + pauseNanos;
+        pausedUntilNanos = nowNanos + pauseNanos;
         pauseNanos = Math.min(LOOK_NANOS, 2 * pauseNanos);
-    }
-
-    private interface Task {
-        State run() throws IOException, InterruptedException;
-    }
-
-    private void inBackground(Task task) {
-        background = Thread.ofVirtual().name("synod-" + name + "-snapshot").start(() -> {
-            State next = State.IDLE;
-            try {
-                next = task.run();
-            } catch (IOException | Failure e) {
-                status.warn(CopyStatus.Concern.SNAPSHOTS,
-                        "has not stored a snapshot, and tries again later: " + e.getMessage());
-                tryLater();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } finally {
-                state.set(next);
-            }
-        });
-    }
-
-    /** Waits a moment for a snapshot that is being stored, and then gives it up. Any thread may call it. */
-    void close() {
-        Thread last = background;
-        if (last != null) {
-            Threads.awaitEnd(last);
-            last.interrupt();
-        }
     }
 }

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Stores and loads the snapshots of one replicated object, and the list of its skipped commands. Learners keep them as checkpoints. */
-final class SnapshotStore {
+public final class SnapshotStore {
 
     private static final String NEW_OBJECT = "synod-new-object";
 
@@ -32,7 +32,7 @@ final class SnapshotStore {
      * @param instance the state holds every command up to this instance
      * @param isOfFormerFormat whether a library without versions has stored it, under the object's own name
      */
-    record Snapshot(LogId log, long instance, byte[] bytes, boolean isOfFormerFormat) {
+    public record Snapshot(LogId log, long instance, byte[] bytes, boolean isOfFormerFormat) {
 
         /** Returns whether an operator stored this snapshot to say that the object had no commands before. */
         boolean isOfNewObject() {
@@ -46,8 +46,9 @@ final class SnapshotStore {
      *
      * @param snapshot null if there is none, and the log alone makes the state
      * @param skips the positions of the entries that it passes over
+     * @param areDiskless whether the learners have no disks, and so keep no snapshots
      */
-    record Found(@Nullable Snapshot snapshot, Set<String> skips) {}
+    public record Found(@Nullable Snapshot snapshot, Set<String> skips, boolean areDiskless) {}
 
     /**
      * The newest snapshot that learners have.
@@ -55,7 +56,7 @@ final class SnapshotStore {
      * @param instance its instance; 0 if there is no snapshot
      * @param age how long the learner has had it
      */
-    record Newest(long instance, Duration age) {}
+    public record Newest(long instance, Duration age) {}
 
     /** What learners have answered to the question for their newest checkpoint of a name. */
     private static final class Answers {
@@ -95,7 +96,7 @@ final class SnapshotStore {
     private final String skips;
     private volatile boolean areDiskless;
 
-    SnapshotStore(Learners learners, String name) {
+    public SnapshotStore(Learners learners, String name) {
         this.learners = learners;
         this.name = name;
         this.snapshots = ObjectLayout.checkpointName(ObjectLayout.SNAPSHOTS, name);
@@ -108,7 +109,7 @@ final class SnapshotStore {
      * @throws IOException if a learner that may have a snapshot does not answer
      * @throws Failure.LogGone if there is no snapshot, and the beginning of the log is gone
      */
-    Found newest() throws IOException, InterruptedException {
+    public Found newest() throws IOException, InterruptedException {
         Answers first = askAll().requireAny();
         Answers answers = first.holder == null ? ask(first.answering, name).requireAny() : first;
         LearnerCalls.Loaded loaded = answers.load();
@@ -116,10 +117,10 @@ final class SnapshotStore {
         if (loaded != null) {
             return new Found(
                     new Snapshot(loaded.log(), answers.newest.instance(), loaded.state(), first.holder == null),
-                    skipped);
+                    skipped, areDiskless);
         }
         if (isLogWhole()) {
-            return new Found(null, skipped);
+            return new Found(null, skipped, areDiskless);
         }
         String silent = first.silent == null ? answers.silent : first.silent;
         if (silent != null) {
@@ -143,15 +144,13 @@ final class SnapshotStore {
     }
 
     /** Asks learners for the newest snapshot; null if they keep none. */
-    @Nullable
-    Newest askNewest() throws InterruptedException {
+    public @Nullable Newest askNewest() throws InterruptedException {
         Answers answers = askAll();
         return areDiskless ? null : answers.newest;
     }
 
     /** As {@link #askNewest}, but also for the snapshots of a library without versions. */
-    @Nullable
-    Newest askNewestOfAnyFormat() throws InterruptedException {
+    public @Nullable Newest askNewestOfAnyFormat() throws InterruptedException {
         Answers answers = askAll();
         return areDiskless ? null : answers.holder == null ? ask(answers.answering, name).newest : answers.newest;
     }
@@ -193,11 +192,6 @@ final class SnapshotStore {
             }
         }
         return false;
-    }
-
-    /** Returns whether the learners, when they were last asked, had no disk, and so keep no snapshots. */
-    boolean areDiskless() {
-        return areDiskless;
     }
 
     /**

@@ -1,12 +1,14 @@
 package io.synod.internal.replicate;
 
+import io.synod.role.Deterministic;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tries, after this process's own commands, whether the state can still be stored and restored. It spends a hundredth of the time at
- * most, and leaves large states to their snapshots. So it follows each command of a test or of a developer's run. One thread uses it.
+ * most, and leaves large states to their snapshots. So it follows each command of a test or of a developer's run.
  */
+@Deterministic
 final class StateAudit {
 
     private static final int BYTES_MAX = 256 << 10;
@@ -14,35 +16,52 @@ final class StateAudit {
     private static final int SHARE = 100;
 
     private final ObjectMachine<?> machine;
-    private final CopyStatus status;
+    private final CopyParts parts;
     private long creditNanos = CREDIT_NANOS_MAX;
-    private long creditedNanos = System.nanoTime();
+    private long creditedNanos;
+    private boolean hasTried;
+    private @Nullable RuntimeException failure;
 
-    StateAudit(ObjectMachine<?> machine, CopyStatus status) {
+    StateAudit(ObjectMachine<?> machine, CopyParts parts) {
         this.machine = machine;
-        this.status = status;
+        this.parts = parts;
+        this.creditedNanos = parts.nowNanos();
     }
 
-    /** Returns why the state cannot be stored, if that is news; otherwise null. */
-    @Nullable
-    String afterCommand() {
+    /** Tries the state if there is time for that. It must run inside {@link StateAccess#run}, after the command. */
+    void afterCommand() {
+        hasTried = false;
         if (machine.bytes() > BYTES_MAX || !machine.copy().storesFields() || !machine.isWhole()) {
-            return null;
+            return;
         }
-        long now = System.nanoTime();
+        long now = parts.nowNanos();
         creditNanos = Math.min(CREDIT_NANOS_MAX, creditNanos + (now - creditedNanos) / SHARE);
         creditedNanos = now;
         if (creditNanos <= 0) {
-            return null;
+            return;
         }
+        hasTried = true;
+        failure = null;
         try {
             machine.save().check().run();
-            status.clear(CopyStatus.Concern.STATE);
-            return null;
         } catch (RuntimeException e) {
-            return status.warnOfState(e) ? String.valueOf(e.getMessage()) : null;
+            failure = e;
         } finally {
-            creditNanos -= System.nanoTime() - now;
+            creditNanos -= parts.nowNanos() - now;
         }
+    }
+
+    /** Reports what {@link #afterCommand} has found. Returns why the state cannot be stored, if that is news. */
+    @Nullable
+    String report() {
+        RuntimeException why = failure;
+        if (!hasTried) {
+            return null;
+        }
+        if (why == null) {
+            parts.status().clear(CopyStatus.Concern.STATE);
+            return null;
+        }
+        return parts.status().warnOfState(why) ? String.valueOf(why.getMessage()) : null;
     }
 }

@@ -3,8 +3,9 @@ package io.synod.internal.replicate;
 import io.synod.internal.state.Fingerprint;
 import io.synod.internal.state.StateReader;
 import io.synod.internal.state.StateWriter;
+import io.synod.role.Deterministic;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -12,6 +13,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The timers of an object, which are part of its state. Not thread-safe. */
+@Deterministic
 final class Timers {
 
     /**
@@ -22,7 +24,7 @@ final class Timers {
      */
     record Timer(String key, long setMillis, long dueMillis, long sequence, byte[] command) {}
 
-    private final Map<String, Timer> byKey = new HashMap<>();
+    private final Map<String, Timer> byKey = new LinkedHashMap<>();
     private final TreeSet<Timer> byTime =
             new TreeSet<>(Comparator.comparingLong(Timer::dueMillis).thenComparingLong(Timer::sequence));
     private long sequence;

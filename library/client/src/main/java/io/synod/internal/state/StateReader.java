@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
-import java.util.Random;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link StateWriter} wrote. Damaged bytes end in {@link IllegalArgumentException}. Not for several threads. */
@@ -20,7 +20,7 @@ public final class StateReader {
 
     private final byte[] bytes;
     private final int end;
-    private final @Nullable Random order;
+    private final @Nullable RandomGenerator order;
     private int at;
     private long layouts;
     private @Nullable Queue<Comparator<?>> comparators;
@@ -35,7 +35,7 @@ public final class StateReader {
         this(bytes, offset, length, null);
     }
 
-    private StateReader(byte[] bytes, int offset, int length, @Nullable Random order) {
+    private StateReader(byte[] bytes, int offset, int length, @Nullable RandomGenerator order) {
         this.bytes = bytes;
         this.at = offset;
         this.start = offset;
@@ -48,7 +48,7 @@ public final class StateReader {
     }
 
     /** Returns a reader that fills unordered sets and maps in an order drawn from {@code order}, as another process may have them. */
-    public static StateReader shuffling(byte[] bytes, Random order) {
+    public static StateReader shuffling(byte[] bytes, RandomGenerator order) {
         return new StateReader(bytes, 0, bytes.length, order);
     }
 

@@ -2,7 +2,7 @@ package io.synod.internal.replicate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.CompletableFuture;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -10,6 +10,9 @@ class AgreementTests {
 
     private static final long SELF = 5;
     private static final long LATE = Agreement.REPORTS_NANOS;
+    private static final Agreement.Verdict NOTHING = new Agreement.Verdict(List.of(), 0);
+    private static final Agreement.Verdict RIGHT = new Agreement.Verdict(List.of(7L), 0);
+    private static final Agreement.Verdict WRONG = new Agreement.Verdict(List.of(), 7);
 
     private final Agreement agreement = new Agreement(SELF);
 
@@ -18,10 +21,10 @@ class AgreementTests {
         LongStream.range(0, others.length).forEach(other -> agreement.heardOf(10 + other));
         var _ = agreement.begin(new Notice.Report(7, 1L, throwCount));
         for (int other = 0; other < others.length; other++) {
-            assertThat(agreement.judge(0)).as("before all have reported").isZero();
+            assertThat(agreement.judge(0).wrongAt()).as("before all have reported").isZero();
             agreement.onReport(10 + other, others[other]);
         }
-        return agreement.judge(0) == 7;
+        return agreement.judge(0).wrongAt() == 7;
     }
 
     @Test
@@ -43,42 +46,40 @@ class AgreementTests {
     void answersWaitAfterTheFirstExceptionFromAPlaceButNotForCopiesThatWereSilent() {
         agreement.heardOf(10);
         assertThat(agreement.threw(6, "here")).isTrue();
-        CompletableFuture<Void> answer = agreement.hold();
         var _ = agreement.begin(new Notice.Report(7, 1L, 1));
 
         agreement.reported(7, 0);
-        agreement.judge(LATE - 1);
-        assertThat(answer).isNotDone();
-        agreement.judge(LATE);
-        assertThat(answer).isCompleted();
+        assertThat(agreement.judge(LATE - 1)).isEqualTo(NOTHING);
+        assertThat(agreement.doubted()).isEqualTo(6);
+        assertThat(agreement.judge(LATE)).isEqualTo(RIGHT);
+        assertThat(agreement.doubted()).isZero();
 
         assertThat(agreement.threw(8, "here")).isFalse();
         assertThat(agreement.threw(9, "elsewhere")).isTrue();
-        assertThat(agreement.hold()).isNull();
+        assertThat(agreement.doubted()).isZero();
     }
 
     @Test
     void aLateReportStillCounts() {
         var _ = agreement.begin(new Notice.Report(7, 1L, 1));
-        assertThat(agreement.judge(0)).isZero();
+        assertThat(agreement.judge(0)).isEqualTo(RIGHT);
 
         agreement.onReport(10, new Notice.Report(7, 2L, 0));
 
-        assertThat(agreement.hold()).isNotNull();
-        assertThat(agreement.judge(LATE)).isEqualTo(7);
+        assertThat(agreement.doubted()).isEqualTo(7);
+        assertThat(agreement.judge(LATE)).isEqualTo(WRONG);
     }
 
     @Test
     void theOthersAreNotLateWhileTheOwnReportStandsBehindABacklog() {
         agreement.heardOf(10);
-        CompletableFuture<Void> agreed = agreement.begin(new Notice.Report(7, 1L, 1));
+        var _ = agreement.begin(new Notice.Report(7, 1L, 1));
 
-        agreement.judge(10 * LATE);
+        assertThat(agreement.judge(10 * LATE)).isEqualTo(NOTHING);
         agreement.reported(7, 10 * LATE);
-        agreement.judge(11 * LATE - 1);
-        assertThat(agreed).isNotDone();
+        assertThat(agreement.judge(11 * LATE - 1)).isEqualTo(NOTHING);
 
         agreement.onReport(10, new Notice.Report(7, 2L, 0));
-        assertThat(agreement.judge(11 * LATE - 1)).isEqualTo(7);
+        assertThat(agreement.judge(11 * LATE - 1)).isEqualTo(WRONG);
     }
 }

@@ -2,7 +2,8 @@ package io.synod.internal.replicate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.CompletableFuture;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -10,37 +11,41 @@ class RolloutTests {
 
     private static final long LATE = Rollout.OBJECTIONS_NANOS;
 
-    private final Rollout rollout = new Rollout(false, 0);
-    private final CompletableFuture<Void> request = rollout.request();
-    private final CompletableFuture<Long> caughtUp = new CompletableFuture<>();
+    private final List<CopyEffect> effects = new ArrayList<>();
+    private final Rollout rollout = new Rollout(false, 0, effects::add);
 
     @BeforeEach
     void waitForObjections() {
+        rollout.request(4);
         assertThat(rollout.next(true, 0)).isEqualTo(Rollout.Step.PROPOSE);
         rollout.onProposed(0);
-        assertThat(rollout.next(true, LATE)).isEqualTo(Rollout.Step.CATCH_UP);
-        rollout.onCatchingUp(caughtUp);
+        assertThat(rollout.next(true, LATE)).isEqualTo(Rollout.Step.PROPOSE);
     }
 
     @Test
     void aVersionIsActivatedOnlyAfterTheBacklog() {
         assertThat(rollout.next(true, 2 * LATE)).isEqualTo(Rollout.Step.NONE);
 
-        caughtUp.complete(9L);
+        rollout.onProposed(LATE);
 
         assertThat(rollout.next(true, 2 * LATE)).isEqualTo(Rollout.Step.ACTIVATE);
         assertThat(rollout.onTried(2 * LATE)).isTrue();
+        assertThat(effects).isEmpty();
+
+        assertThat(rollout.next(false, 2 * LATE)).isEqualTo(Rollout.Step.NONE);
+        assertThat(effects).containsExactly(new CopyEffect.Answer(4, new CallResult(null, null)));
     }
 
     @Test
     void anObjectionDuringTheTrialStillCounts() {
-        caughtUp.complete(9L);
+        rollout.onProposed(LATE);
         assertThat(rollout.next(true, LATE)).isEqualTo(Rollout.Step.ACTIVATE);
 
         rollout.onObjection(LATE);
 
         assertThat(rollout.onTried(LATE)).isFalse();
-        assertThat(request).isCompletedExceptionally();
+        assertThat(effects).singleElement().isInstanceOfSatisfying(CopyEffect.Fail.class,
+                fail -> assertThat(fail.why()).hasMessageContaining("an older version"));
     }
 
     @Test

@@ -2,168 +2,138 @@ package io.synod.internal.replicate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import io.synod.cluster.ServiceCalls;
-import io.synod.internal.read.Learners;
 import io.synod.protocol.LogId;
-import io.synod.udp.PeerAddress;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A learner has one snapshot, and the schedule decides when it gets another. */
-@Timeout(30)
 class SnapshotScheduleTests {
 
     private static final LogId LOG = new LogId(7);
-    private static final int HAS = 200;
-    private static final int CREATED = 201;
-    private static final int NOT_DELIVERED = 409;
+    private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
+    private static final ObjectMachine.Saved SAVED = new ObjectMachine.Saved(new byte[3], () -> {});
+    private static final CopyEffect ASK = new CopyEffect.AskNewestSnapshot();
+    private static final CopyEffect VERIFY = new CopyEffect.VerifySnapshot(SAVED);
 
-    private final AtomicLong nanos = new AtomicLong(5);
-    private final List<String> asked = new CopyOnWriteArrayList<>();
-    private volatile Duration age = Duration.ZERO;
-    private volatile String namedLog = "";
-    private volatile int storing = CREATED;
-    private final CopyStatus status = new CopyStatus("counter");
-    private HttpServer learner;
-    private SnapshotSchedule schedule;
+    private final List<CopyEffect> effects = new ArrayList<>();
+    private final CopyStatus status = new CopyStatus("counter", _ -> {});
+    private final SnapshotSchedule schedule = new SnapshotSchedule(status, new SplittableRandom(1), 0, effects::add);
+    private long nanos;
     private long last = 10;
-    private Runnable check = () -> {};
-    private CompletableFuture<Void> agreed = CompletableFuture.completedFuture(null);
 
     @BeforeEach
-    void serve() throws IOException {
-        learner = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        learner.createContext("/api/checkpoints", this::answer);
-        learner.start();
-        Learners learners = Learners.at(ServiceCalls.plain(),
-                List.of(new PeerAddress("127.0.0.1", learner.getAddress().getPort())));
-        schedule = new SnapshotSchedule("counter", new SnapshotStore(learners, "counter"), status, nanos::get);
+    void restore() {
         schedule.restored(last);
     }
 
-    @AfterEach
-    void stop() {
-        learner.stop(0);
+    /** Completes an instance each minute until learners are asked, answers, and returns the minutes. */
+    private long minutesUntilAsked(Duration age) {
+        long start = nanos;
+        effects.clear();
+        while (effects.isEmpty() && nanos - start < 1_000 * MINUTE) {
+            nanos += MINUTE;
+            schedule.complete(++last, nanos);
+        }
+        assertThat(effects).containsExactly(ASK);
+        schedule.onNewest(new SnapshotStore.Newest(10, age));
+        return (nanos - start) / MINUTE;
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
-        exchange.getRequestBody().readAllBytes();
-        boolean stores = exchange.getRequestMethod().equals("PUT");
-        if (stores) {
-            namedLog = String.valueOf(exchange.getRequestHeaders().getFirst("Synod-Log"));
-        }
-        exchange.getResponseHeaders().add("Synod-Instance", "10");
-        exchange.getResponseHeaders().add("Last-Modified", DateTimeFormatter.RFC_1123_DATE_TIME
-                .format(ZonedDateTime.now(ZoneOffset.UTC).minus(age)));
-        exchange.sendResponseHeaders(stores ? storing : HAS, -1);
-        exchange.close();
-        asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath().replaceAll(".*/", ""));
+    private void take() {
+        effects.clear();
+        assertThat(schedule.begin(LOG, ++last)).isTrue();
+        schedule.onSaved(SAVED);
     }
 
-    /** An instance comes each minute, until so much was asked. */
-    private void completeUntil(int requests) throws InterruptedException {
-        while (asked.size() < requests) {
-            nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
-            complete();
-            TimeUnit.MILLISECONDS.sleep(1);
-        }
-    }
-
-    private void complete() {
-        last++;
-        schedule.complete(last);
-        if (schedule.isDue()) {
-            schedule.take(LOG, last, () -> new ObjectMachine.Saved(new byte[3], check), agreed);
-        }
+    private void takeAndSend() {
+        take();
+        schedule.onVerified();
+        assertThat(effects).as("before the other copies agree").containsExactly(VERIFY);
+        schedule.onVerdict(last, true);
+        assertThat(effects).containsExactly(VERIFY, new CopyEffect.StoreSnapshot(LOG, last, SAVED));
     }
 
     /** Learners drop what is older than a week, also where that is little. */
     @Test
-    void ofAQuietObjectLearnersGetASnapshotEachDay() throws Exception {
-        completeUntil(2);
-        assertThat(asked).containsExactly("HEAD latest", "HEAD latest");
-        age = Duration.ofHours(25);
-        int before = asked.size();
-        completeUntil(before + 2);
-        assertThat(asked).last().asString().startsWith("PUT ");
-        assertThat(namedLog).isEqualTo(LOG.toString());
+    void ofAQuietObjectLearnersGetASnapshotEachDay() {
+        minutesUntilAsked(Duration.ZERO);
+        assertThat(minutesUntilAsked(Duration.ofHours(23))).isBetween(60L, 90L);
+        assertThat(schedule.isDue(nanos)).isFalse();
+
+        minutesUntilAsked(Duration.ofHours(25));
+
+        assertThat(schedule.isDue(nanos)).isTrue();
+        takeAndSend();
     }
 
-    /** Otherwise one whose processes end soon would never have another. */
+    /** Otherwise an object whose processes end soon would never have another snapshot. */
     @Test
-    void aProcessThatHasJustStartedAsksAtOnce() throws Exception {
-        age = Duration.ofHours(25);
-        while (asked.size() < 2) {
-            complete();
-            TimeUnit.MILLISECONDS.sleep(1);
-        }
-        assertThat(asked.getFirst()).isEqualTo("HEAD latest");
-        assertThat(asked.get(1)).startsWith("PUT ");
+    void aProcessThatHasJustStartedAsksAtOnce() {
+        schedule.complete(++last, 0);
+
+        assertThat(effects).containsExactly(ASK);
     }
 
     @Test
-    void oneThatNoLearnerTookIsGivenAgainLater() throws Exception {
-        storing = NOT_DELIVERED;
+    void learnersWithoutDisksGetNone() {
+        schedule.complete(++last, 0);
+        schedule.onNewest(null);
         schedule.require();
-        completeUntil(5);
-        assertThat(asked).allMatch(request -> request.startsWith("PUT "));
-        assertThat(asked.get(4)).isNotEqualTo(asked.get(3));
+
+        assertThat(schedule.isPending(0)).isFalse();
+    }
+
+    @Test
+    void oneThatNoLearnerTookIsGivenAgainLater() {
+        takeAndSend();
+        schedule.onFailed("409", 0);
         assertThat(status.warnings()).singleElement().asString().contains("has not stored a snapshot", "409");
+        assertThat(schedule.isDue(MINUTE - 1)).isFalse();
+        assertThat(schedule.isDue(MINUTE)).isTrue();
 
-        storing = CREATED;
-        while (!status.warnings().isEmpty()) {
-            completeUntil(asked.size() + 1);
-        }
+        takeAndSend();
+        schedule.onStored(MINUTE);
+
+        assertThat(status.warnings()).isEmpty();
+        assertThat(schedule.isPending(MINUTE)).isFalse();
     }
 
     @Test
-    void oneThatDoesNotComeBackOrDiffersFromOtherCopiesIsNotStored() throws Exception {
-        check = () -> {
-            throw new IllegalArgumentException("a codec loses something");
-        };
-        takeOne();
+    void oneThatDoesNotComeBackIsNotStored() {
+        take();
+        schedule.onVerdict(last, true);
+        schedule.onUnstorable(new IllegalArgumentException("a codec loses something"), 0);
+
         assertThat(status.warnings()).singleElement().asString().contains("a codec loses something");
-
-        check = () -> {};
-        agreed = CompletableFuture.failedFuture(new IllegalStateException());
-        takeOne();
-        assertThat(asked).isEmpty();
+        assertThat(effects).containsExactly(VERIFY);
     }
 
-    /** A snapshot is checked in the background, while commands go on changing the state. */
     @Test
-    void aSoundOneEndsOnlyTheWarningsOfEarlierStates() throws Exception {
-        check = () -> status.warnOfState(new IllegalArgumentException("a later command has added a lambda"));
-        takeOne();
+    void oneThatDiffersFromOtherCopiesIsNotStored() {
+        take();
+        schedule.abandon();
+        schedule.onVerified();
+        schedule.onVerdict(last, true);
+
+        assertThat(effects).containsExactly(VERIFY);
+        assertThat(schedule.isPending(0)).isFalse();
+    }
+
+    /** A snapshot is verified in the background, while commands go on changing the state. */
+    @Test
+    void aSoundOneEndsOnlyTheWarningsOfEarlierStates() {
+        take();
+        status.warnOfState(new IllegalArgumentException("a later command has added a lambda"));
+        schedule.onVerified();
+        schedule.abandon();
         assertThat(status.warnings()).singleElement().asString().contains("a later command has added a lambda");
 
-        check = () -> {};
-        takeOne();
+        takeAndSend();
         assertThat(status.warnings()).isEmpty();
-    }
-
-    private void takeOne() throws InterruptedException {
-        nanos.addAndGet(TimeUnit.HOURS.toNanos(1));
-        schedule.require();
-        complete();
-        while (schedule.isPending()) {
-            TimeUnit.MILLISECONDS.sleep(1);
-        }
     }
 }

@@ -9,21 +9,18 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.entry.LogEntry;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a running copy does with entries that have no timestamp, after entries that had one. */
-@Timeout(30)
 class UntimedEntryTests {
 
     private static final long THEN = 1_800_000_000_000L;
     private static final long UNTIMED = 0;
     private static final long OTHER_COPY = 77;
+    private static final long THIS_COPY = 78;
 
     interface Bell {
         @Command
@@ -45,60 +42,58 @@ class UntimedEntryTests {
         }
     }
 
-    private final CopyParts parts = CopyParts.of("bell");
     private final MachineEntry layout = new MachineEntry("bell");
     private final ObjectCopy<Bell> copy = new MachineRig<>(Bell.class, new InMemory()).machine().copy();
-
-    @SuppressWarnings("NullAway") // these entries make the copy neither store a snapshot nor send a notice
-    private final CopyEntries entries = new CopyEntries(parts, copy,
-            new SnapshotSchedule("bell", null, parts.status(), System::nanoTime), null, Long.MAX_VALUE);
+    private long nanos;
+    private final CopyMachine machine = new CopyMachine("bell", THIS_COPY, copy, Long.MAX_VALUE / 8, () -> nanos,
+            new SplittableRandom(1), StateAccess.DIRECT);
 
     private long instance;
 
     @BeforeEach
     void define() {
-        entries.beginAfter(0);
+        machine.onPresent(0);
+        var _ = machine.onOpened();
         apply(THEN, layout.write(OTHER_COPY, new Notice.Define(copy.schema())));
     }
 
-    @AfterEach
-    void close() {
-        parts.listeners().close();
+    private void apply(long stamp, byte[] entry) {
+        machine.onValue(new LogId(7), ++instance, 0, stamp, ByteBuffer.wrap(entry));
     }
 
-    private void apply(long stamp, byte[] entry) {
-        entries.apply(new LogId(7), ++instance, 0, stamp, ByteBuffer.wrap(entry));
+    /** Lets time pass, and returns whether the copy then submits a tick. */
+    private boolean ticksAfter(Duration time) {
+        nanos += time.toNanos();
+        machine.tick();
+        machine.onSubmitted(new Notice.Tick(), true);
+        return machine.takeEffects().contains(new CopyEffect.Submit(new Notice.Tick()));
     }
 
     private void command(long stamp, Consumer<Bell> call) {
-        apply(stamp, layout.write(OTHER_COPY, instance + 1, entries.machine().encode(copy.record(call).getFirst())));
+        apply(stamp, layout.write(OTHER_COPY, instance + 1, machine.object().encode(copy.record(call).getFirst())));
     }
 
     @Test
-    void anEventDoesNotGetTheTimeOfAnEarlierEntry() throws InterruptedException {
-        BlockingQueue<Listeners.Emitted> events = new LinkedBlockingQueue<>();
-        var _ = parts.listeners().add(events::add);
-
+    void anEventDoesNotGetTheTimeOfAnEarlierEntry() {
         command(THEN, Bell::ring);
         command(UNTIMED, Bell::ring);
         command(LogEntry.Timestamp.UNKNOWN, Bell::ring);
 
-        assertThat(events.take().millis()).isEqualTo(THEN);
-        assertThat(events.take().millis()).isEqualTo(UNTIMED);
-        assertThat(events.take().millis()).isEqualTo(UNTIMED);
+        assertThat(machine.takeEffects()).filteredOn(CopyEffect.Event.class::isInstance)
+                .extracting(event -> ((CopyEffect.Event) event).millis()).containsExactly(THEN, UNTIMED, UNTIMED);
     }
 
     @Test
     void theCopyWarnsFromACommandThatUsesAnOldTimeUntilTheNextTimestamp() {
         command(THEN, Bell::ringLater);
         command(UNTIMED, Bell::ring);
-        assertThat(parts.status().warnings()).isEmpty();
+        assertThat(machine.status().warnings()).isEmpty();
 
         command(UNTIMED, Bell::ringLater);
-        assertThat(parts.status().warnings()).singleElement().asString().contains("2027-01-15T08:00:00Z");
+        assertThat(machine.status().warnings()).singleElement().asString().contains("2027-01-15T08:00:00Z");
 
         command(THEN + 1, Bell::ring);
-        assertThat(parts.status().warnings()).isEmpty();
+        assertThat(machine.status().warnings()).isEmpty();
     }
 
     @Test
@@ -106,33 +101,34 @@ class UntimedEntryTests {
         command(THEN, Bell::ringLater);
         command(UNTIMED, Bell::ring);
 
-        assertThat(entries.estimateMillis(System.nanoTime() + Duration.ofMinutes(1).toNanos()))
-                .isGreaterThanOrEqualTo(entries.machine().time().timers().nextMillis());
-        assertThat(entries.hasTime()).isFalse();
+        assertThat(ticksAfter(Duration.ofSeconds(59))).isFalse();
+        assertThat(ticksAfter(Duration.ofSeconds(1))).isTrue();
+        assertThat(ticksAfter(Duration.ofMillis(500))).as("while the log has no time").isFalse();
+        assertThat(ticksAfter(Duration.ofMillis(500))).isTrue();
     }
 
     @Test
     void anActivationWithAMigrationWaitsForATime() {
         command(THEN, Bell::ring);
-        byte[] activation = layout.write(parts.caller(), new Notice.Activation(0, copy.schema(), true));
+        byte[] activation = layout.write(THIS_COPY, new Notice.Activation(0, copy.schema(), true));
 
         apply(LogEntry.Timestamp.UNKNOWN, activation);
-        assertThat(entries.machine().generation()).isZero();
-        assertThat(parts.status().warnings()).singleElement().asString().contains("records no time");
+        assertThat(machine.object().generation()).isZero();
+        assertThat(machine.status().warnings()).singleElement().asString().contains("records no time");
 
         apply(THEN + 1, activation);
-        assertThat(entries.machine().generation()).isOne();
+        assertThat(machine.object().generation()).isOne();
     }
 
     /** The report of a check follows each snapshot, so a lock's holder does not seem newer than that report. */
     @Test
     void aNoticeTellsByWhenTheEntriesOfASnapshotWereDecided() {
         command(THEN, Bell::ring);
-        entries.machine().restore(entries.machine().save().bytes(), null);
+        machine.object().restore(machine.object().save().bytes(), null);
 
         apply(THEN + 5, layout.write(OTHER_COPY, new Notice.Farewell()));
         command(THEN + 60_000, Bell::ring);
 
-        assertThat(entries.machine().time().untimedUntilMillis()).isEqualTo(THEN + 5);
+        assertThat(machine.object().time().untimedUntilMillis()).isEqualTo(THEN + 5);
     }
 }

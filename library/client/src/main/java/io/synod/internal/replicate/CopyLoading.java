@@ -1,0 +1,187 @@
+package io.synod.internal.replicate;
+
+import io.synod.internal.Failure;
+import io.synod.protocol.LogId;
+import io.synod.protocol.entry.ObjectLayout;
+import io.synod.role.Deterministic;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides where a copy gets its state. The copy restores the newest snapshot and reads the log after it. It does so
+ * again if it is found to differ, or if a newer snapshot gets it past a part of the log that it cannot read or apply.
+ */
+@Deterministic
+final class CopyLoading {
+
+    private static final long PRESENT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** A copy that cannot load its state says so after this time, and goes on trying. */
+    private static final long START_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** A copy that differs waits so long for a snapshot of the others. Then it replays from an earlier state. */
+    private static final long SNAPSHOT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final LoadStep READ = new LoadStep.Read();
+
+    private final CopyParts parts;
+    private final CopyEntries entries;
+    private long beganNanos;
+    private boolean hasRun;
+    private boolean isReading;
+
+    /** Is true while the copy looks for a snapshot that is newer than its own state. */
+    private boolean looksForNewer;
+
+    /** What stops the copy unless there is a newer snapshot. */
+    private @Nullable Failure obstacle;
+
+    private volatile long restored;
+
+    CopyLoading(CopyParts parts, CopyEntries entries) {
+        this.parts = parts;
+        this.entries = entries;
+    }
+
+    /** Returns the instance of the snapshot that this copy restored last; 0 for none. Any thread may call it. */
+    long restored() {
+        return restored;
+    }
+
+    /** Returns the failure of a call whose command ran at other copies, but came to this copy within a snapshot. */
+    static Failure.OutcomeUnknown missed() {
+        return new Failure.OutcomeUnknown("this copy was too far behind to see the command's outcome");
+    }
+
+    LoadStep begin() {
+        beganNanos = parts.nowNanos();
+        isReading = false;
+        return attempt(0);
+    }
+
+    private LoadStep attempt(long pauseNanos) {
+        looksForNewer = false;
+        return entries.wrongAt() != 0 && parts.nowNanos() + pauseNanos - beganNanos < SNAPSHOT_NANOS
+                ? new LoadStep.Look(pauseNanos, false) : new LoadStep.Fetch(pauseNanos);
+    }
+
+    private LoadStep lookForNewer(@Nullable Failure why) {
+        looksForNewer = true;
+        obstacle = why;
+        return new LoadStep.Look(0, true);
+    }
+
+    /** @throws Failure if the copy cannot go on without a newer snapshot, and there is none */
+    LoadStep onLooked(SnapshotStore.@Nullable Newest newest) {
+        parts.schedule().onDiskless(newest == null);
+        if (!looksForNewer) {
+            // A snapshot at the very instance of the check may be this copy's own, from before a late report.
+            return newest == null || newest.instance() > entries.wrongAt() ? new LoadStep.Fetch(0)
+                    : attempt(RETRY_NANOS);
+        }
+        Failure why = obstacle;
+        if (newest != null && newest.instance() > entries.applied()) {
+            obstacle = null;
+            if (why != null) {
+                parts.emit(new CopyEffect.Log(CopyEffect.Severity.INFO,
+                        "This copy of '" + parts.name() + "' goes on from a newer snapshot: " + why.getMessage()));
+            }
+            return begin();
+        }
+        if (why != null) {
+            throw why;
+        }
+        return READ;
+    }
+
+    LoadStep onNotFound(String why) {
+        if (parts.nowNanos() - beganNanos > START_NANOS && !parts.status().has(CopyStatus.Concern.START)) {
+            parts.status().warn(CopyStatus.Concern.START, "cannot load its state yet, and goes on trying: " + why);
+        }
+        return attempt(RETRY_NANOS);
+    }
+
+    /** @throws Failure if the snapshot does not fit, or if an entry that follows it in the checkpoint cannot be applied */
+    LoadStep onFound(SnapshotStore.Found found) {
+        parts.schedule().onDiskless(found.areDiskless());
+        SnapshotStore.Snapshot newest = found.snapshot();
+        boolean isWrong = entries.wrongAt() != 0;
+        if (hasRun && !isWrong && (newest == null || newest.instance() <= entries.applied())) {
+            // Commands have run here, and after an older snapshot they would run again.
+            return onNotFound("the learner that has the newest snapshot does not answer");
+        }
+        entries.beginLoading(newest == null ? LogId.UNKNOWN : newest.log(), found.skips());
+        if (hasRun) {
+            parts.emit(new CopyEffect.SkipEvents(isWrong ? "it differed from the other copies"
+                    : "it was too far behind, and went on from a snapshot"));
+        }
+        if (newest != null) {
+            restore(newest);
+            restored = newest.instance();
+            parts.emit(new CopyEffect.FailThrough(newest.instance(), missed()));
+            entries.reach(newest.log(), newest.instance());
+        } else if (hasRun) {
+            parts.access().run(true, entries.machine()::reset);
+        }
+        parts.status().clear(CopyStatus.Concern.START);
+        // The earliest retained instance would not do for 1, since a learner may have dropped the first commands.
+        return newest == null ? new LoadStep.Open(LogId.UNKNOWN, 1, PRESENT_NANOS)
+                : new LoadStep.Open(newest.log(), newest.instance() + 1, PRESENT_NANOS);
+    }
+
+    private void restore(SnapshotStore.Snapshot snapshot) {
+        ObjectMachine<?> machine = entries.machine();
+        parts.schedule().restored(snapshot.instance());
+        List<ObjectLayout.Value> later = List.of();
+        try {
+            ObjectLayout.Contents contents = snapshot.isOfFormerFormat() ? null : ObjectLayout.read(snapshot.bytes());
+            boolean isEmpty = contents == null ? snapshot.isOfNewObject() : contents.snapshot().length == 0;
+            if (isEmpty && hasRun && snapshot.instance() > restored) {
+                throw new Failure("it was " + (contents == null ? "declared new" : "deleted") + " at instance "
+                        + snapshot.instance());
+            }
+            if (contents == null) {
+                parts.access().run(true,
+                        isEmpty ? machine::reset : () -> machine.restoreFormer(snapshot.bytes(), null));
+            } else {
+                parts.access().run(true, isEmpty ? machine::delete : () -> machine.restore(contents.snapshot(), null));
+                later = contents.later();
+            }
+        } catch (IllegalArgumentException e) {
+            throw new Failure("the snapshot at instance " + snapshot.instance() + " does not fit: " + e.getMessage(),
+                    e);
+        }
+        for (ObjectLayout.Value value : later) {
+            entries.apply(snapshot.log(), value.instance(), value.index(), value.millis(),
+                    ByteBuffer.wrap(value.bytes().toByteArray()));
+        }
+    }
+
+    LoadStep onOpened() {
+        hasRun = true;
+        isReading = true;
+        entries.endLoading();
+        return READ;
+    }
+
+    /** @param isLacking whether a learner lacks what follows, and no other learner has given it yet */
+    LoadStep onRead(boolean isLacking) {
+        if (entries.wrongAt() != 0) {
+            return begin();
+        }
+        return isLacking ? lookForNewer(null) : READ;
+    }
+
+    /** Returns the step that may get the copy past a failure; null if the copy must stop. */
+    @Nullable
+    LoadStep onFailed(RuntimeException why) {
+        // The learner with the newest snapshot may have been down when the copy began. That snapshot may spare the
+        // copy an entry that it cannot replay, such as an activation whose migration was removed.
+        return obstacle == null && why instanceof Failure failure
+                && (failure instanceof Failure.LogGone || isReading && entries.isReplay()) ? lookForNewer(failure)
+                        : null;
+    }
+}

@@ -1,0 +1,153 @@
+package io.synod.internal.replicate;
+
+import io.synod.MachineRig;
+import io.synod.protocol.LogId;
+import io.synod.protocol.entry.ObjectLayout;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Runs copies of one object on the test's thread, over a log in a list and a learner that keeps one snapshot. */
+final class OneThreadCopies {
+
+    static final LogId LOG = new LogId(7);
+    static final long DEADLINE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final String NAME = "counter";
+    private static final long EPOCH_MILLIS = 1_800_000_000_000L;
+
+    private record Instance(long stamp, byte[] value) {}
+
+    private final MachineEntry layout = new MachineEntry(NAME);
+    private final List<Instance> log = new ArrayList<>();
+    private final List<Copy<?>> copies = new ArrayList<>();
+    private long nanos;
+
+    SnapshotStore.@Nullable Snapshot snapshot;
+
+    /** Notices are lost while this is true. */
+    boolean losesNotices;
+
+    /** A copy, with all effects that it has had. */
+    final class Copy<T> {
+        final CopyMachine machine;
+        final List<CopyEffect> effects = new ArrayList<>();
+        private final ObjectCopy<T> object;
+        private final long caller = copies.size() + 1L;
+        private LoadStep step;
+        private long stepNanos = nanos;
+        private long next;
+        private long numbers;
+
+        private Copy(Class<T> type, T state) {
+            object = new MachineRig<>(type, state).machine().copy();
+            machine = new CopyMachine(NAME, caller, object, DEADLINE_NANOS, () -> nanos, new SplittableRandom(caller),
+                    StateAccess.DIRECT);
+            step = machine.start();
+        }
+
+        void command(Consumer<T> call) {
+            append(layout.write(caller, numbers++, machine.object().encode(object.record(call).getFirst())));
+        }
+
+        void stop() {
+            step = machine.stop(new IllegalStateException("the process has ended"));
+        }
+
+        <E> List<E> effects(Class<E> kind) {
+            return effects.stream().filter(kind::isInstance).map(kind::cast).toList();
+        }
+
+        private void round() {
+            LoadStep before = step;
+            try {
+                step = switch (before) {
+                    case LoadStep.Look look ->
+                            nanos - stepNanos < look.pauseNanos() ? look : machine.onLooked(newest());
+                    case LoadStep.Fetch _ -> machine.onFound(new SnapshotStore.Found(snapshot, Set.of(), false));
+                    case LoadStep.Open open -> {
+                        next = open.instance();
+                        yield machine.onOpened();
+                    }
+                    case LoadStep.Read _ -> read();
+                    case LoadStep.End end -> end;
+                };
+            } catch (RuntimeException e) {
+                step = machine.onFailed(e);
+            }
+            stepNanos = step.equals(before) ? stepNanos : nanos;
+            machine.tick();
+            for (List<CopyEffect> taken = machine.takeEffects(); !taken.isEmpty(); taken = machine.takeEffects()) {
+                taken.forEach(this::carryOut);
+            }
+        }
+
+        private LoadStep read() {
+            for (; next <= log.size(); next++) {
+                Instance instance = log.get((int) next - 1);
+                machine.onValue(LOG, next, 0, instance.stamp, ByteBuffer.wrap(instance.value));
+            }
+            machine.onComplete(LOG, next);
+            return machine.onRead(false);
+        }
+
+        private void carryOut(CopyEffect effect) {
+            effects.add(effect);
+            switch (effect) {
+                case CopyEffect.Submit(Notice notice) -> {
+                    if (!losesNotices) {
+                        append(layout.write(caller, notice));
+                    }
+                    machine.onSubmitted(notice, !losesNotices);
+                }
+                case CopyEffect.AskPresent _ -> machine.onPresent(log.size());
+                case CopyEffect.AskNewestSnapshot _ -> machine.onNewestSnapshot(newest());
+                case CopyEffect.VerifySnapshot(ObjectMachine.Saved saved) -> {
+                    saved.check().run();
+                    machine.onSnapshotVerified(null);
+                }
+                case CopyEffect.StoreSnapshot store -> {
+                    snapshot = new SnapshotStore.Snapshot(store.log(), store.instance(),
+                            ObjectLayout.checkpointOf(store.saved().bytes()), false);
+                    machine.onSnapshotStored();
+                }
+                case CopyEffect.TryActivation _ -> machine.tryActivation();
+                default -> {}
+            }
+        }
+    }
+
+    private SnapshotStore.Newest newest() {
+        return new SnapshotStore.Newest(snapshot == null ? 0 : snapshot.instance(), Duration.ZERO);
+    }
+
+    private void append(byte[] value) {
+        log.add(new Instance(EPOCH_MILLIS + TimeUnit.NANOSECONDS.toMillis(nanos), value));
+    }
+
+    /** Makes a copy, which takes its first step when time passes. */
+    <T> Copy<T> add(Class<T> type, T state) {
+        Copy<T> copy = new Copy<>(type, state);
+        copies.add(copy);
+        return copy;
+    }
+
+    /** Makes a copy, and gives it a second to load. */
+    <T> Copy<T> start(Class<T> type, T state) {
+        Copy<T> copy = add(type, state);
+        passSeconds(1);
+        return copy;
+    }
+
+    void passSeconds(int seconds) {
+        for (long end = nanos + TimeUnit.SECONDS.toNanos(seconds); nanos < end; nanos += CopyMachine.TICK_NANOS) {
+            copies.forEach(Copy::round);
+        }
+    }
+}
