@@ -1,14 +1,13 @@
 package io.synod.lock;
 
 import io.synod.SynodException;
+import io.synod.internal.lease.Tenure;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongFunction;
 
 /**
  * A lock that this process has acquired with {@link Locks#acquire}. Closing the lease releases the lock to the next
@@ -16,39 +15,21 @@ import java.util.function.LongFunction;
  */
 public final class Lease implements AutoCloseable {
 
-    /**
-     * The holder treats a lease as shorter by this fraction of its length. The margin allows for clocks that run at
-     * different speeds in different processes.
-     */
-    private static final double MARGIN = 0.1;
-    /**
-     * How many renewals {@link #confirm} tries. Without a limit, it would never return for a lease that is shorter than
-     * a round trip.
-     */
-    private static final int CONFIRMATIONS_MAX = 3;
-
     private final Locks locks;
     private final String key;
     private final long fencingNumber;
     private final boolean renewed;
     /** Held while a renewal is sent, so that renewals reach the log in the order in which this process made them. */
     private final ReentrantLock sending = new ReentrantLock();
-    /**
-     * Counts the changes of the lease's length, so that outdated renewals can be recognized. A renewal extends the
-     * lease only if this count is the same at its answer as when it was sent.
-     */
-    private final AtomicLong term = new AtomicLong();
-    private volatile long leaseMillis;
-    private volatile long endNanos;
-    private volatile long renewalNanos;
-    private volatile boolean over;
+    /** Its monitor guards it, and is never held while a renewal is sent. */
+    private final Tenure tenure;
 
-    Lease(Locks locks, String key, long fencingNumber, long sentNanos, long leaseMillis, boolean renewed) {
+    Lease(Locks locks, String key, long fencingNumber, Tenure tenure, boolean renewed) {
         this.locks = locks;
         this.key = key;
         this.fencingNumber = fencingNumber;
+        this.tenure = tenure;
         this.renewed = renewed;
-        extend(sentNanos, leaseMillis);
     }
 
     /** Returns the length of a lease in whole milliseconds, and refuses a length below one millisecond. */
@@ -58,20 +39,6 @@ public final class Lease implements AutoCloseable {
             throw new IllegalArgumentException("a lease must last at least a millisecond, not " + length);
         }
         return millis;
-    }
-
-    /**
-     * Makes the lease last for {@code millis} minus the margin, counted from when the request or renewal was sent. That
-     * is safe because other processes start counting later, when they see it in the log.
-     */
-    private void extend(long sentNanos, long millis) {
-        leaseMillis = millis;
-        renewalNanos = sentNanos + TimeUnit.MILLISECONDS.toNanos(millis) / 3;
-        endNanos = endOf(sentNanos, millis);
-    }
-
-    private static long endOf(long sentNanos, long millis) {
-        return sentNanos + (long) (TimeUnit.MILLISECONDS.toNanos(millis) * (1 - MARGIN));
     }
 
     /** Returns the key of the lock. */
@@ -94,12 +61,14 @@ public final class Lease implements AutoCloseable {
      * lost.
      */
     public boolean isOver() {
-        return over;
+        synchronized (tenure) {
+            return tenure.isOver();
+        }
     }
 
     /** Returns whether this process certainly holds the lock at this moment. */
     public boolean isHeld() {
-        return !over && System.nanoTime() - endNanos < 0;
+        return remainingNanos() > 0;
     }
 
     /**
@@ -107,42 +76,28 @@ public final class Lease implements AutoCloseable {
      * hold the lock.
      */
     public Duration remaining() {
-        return Duration.ofNanos(over ? 0 : Math.max(0, endNanos - System.nanoTime()));
+        return Duration.ofNanos(remainingNanos());
     }
 
-    /**
-     * Returns whether a newly acquired lock is still held. This process counts the lease from its request, because it
-     * cannot tell when the lock was granted. After a long wait for the lock, little or nothing of that lease is left.
-     * So this method first renews the lease if a renewal is due.
-     */
-    boolean confirm() {
-        boolean isOld = System.nanoTime() - renewalNanos >= 0;
-        for (int i = 0; isOld && i < CONFIRMATIONS_MAX; i++) {
-            isOld = renew(Duration.ofMillis(leaseMillis)) && !isHeld();
+    private long remainingNanos() {
+        synchronized (tenure) {
+            return tenure.remainingNanos(System.nanoTime());
         }
-        if (isOld) {
-            throw new SynodException(
-                    "the lease of '" + key + "', " + leaseMillis
-                            + " ms, ran out before the cluster confirmed it; use a longer lease");
-        }
-        return !over;
     }
 
-    /**
-     * Sends a renewal if this lease is renewed automatically and a renewal is due.
-     *
-     * @param renewal sends a renewal for the given number of milliseconds, and returns a future that says whether the
-     *     lock was still held
-     */
-    void renewIfDue(LongFunction<CompletableFuture<Boolean>> renewal) {
-        long now = System.nanoTime();
-        if (!renewed || over || now - renewalNanos < 0 || !sending.tryLock()) {
+    /** Sends a renewal if this lease is renewed automatically and a renewal is due. */
+    void renewIfDue() {
+        if (!renewed || !sending.tryLock()) {
             return;
         }
         try {
-            long sentIn = term.get();
-            renewalNanos = now + TimeUnit.MILLISECONDS.toNanos(leaseMillis) / 6;
-            var unused = renewal.apply(leaseMillis).thenAccept(held -> renewed(held, now, sentIn));
+            Tenure.Renewal renewal;
+            synchronized (tenure) {
+                renewal = tenure.renewIfDue(System.nanoTime());
+            }
+            if (renewal != null) {
+                var unused = send(renewal);
+            }
         } finally {
             sending.unlock();
         }
@@ -157,18 +112,17 @@ public final class Lease implements AutoCloseable {
      */
     public boolean renew(Duration time) {
         long millis = millisOf(time);
-        if (over) {
+        if (isOver()) {
             return false;
         }
         sending.lock();
         try {
-            long sentNanos = System.nanoTime();
-            long sentIn = beginTerm(sentNanos, millis);
-            renewed(locks.table().renew(key, fencingNumber, millis), sentNanos, sentIn);
+            Tenure.Renewal renewal = begin(millis);
+            answered(renewal, locks.table().renew(key, fencingNumber, millis));
         } finally {
             sending.unlock();
         }
-        return !over;
+        return !isOver();
     }
 
     /**
@@ -180,12 +134,12 @@ public final class Lease implements AutoCloseable {
      */
     public boolean renew(Duration time, Duration wait) throws InterruptedException {
         long millis = millisOf(time);
-        if (over) {
+        if (isOver()) {
             return false;
         }
         // Sending blocks while too many commands are pending, so another thread sends the renewal.
         CompletableFuture<Void> answered = CompletableFuture.completedFuture(millis)
-                .thenComposeAsync(this::send, Thread::startVirtualThread);
+                .thenComposeAsync(this::sendRenewal, Thread::startVirtualThread);
         try {
             answered.get(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException ignored) {
@@ -194,47 +148,42 @@ public final class Lease implements AutoCloseable {
         return isHeld();
     }
 
-    private CompletableFuture<Void> send(long millis) {
+    private CompletableFuture<Void> sendRenewal(long millis) {
         sending.lock();
         try {
-            long sentNanos = System.nanoTime();
-            long sentIn = beginTerm(sentNanos, millis);
-            return locks.renew(this, millis).thenAccept(held -> renewed(held, sentNanos, sentIn));
+            return send(begin(millis));
         } finally {
             sending.unlock();
         }
     }
 
-    /**
-     * Records the length of a renewal that is about to be sent, and returns the renewal's {@link #term}. A renewal that
-     * shortens the lease takes effect here at once, because other processes may act on it even if this process never
-     * gets the answer.
-     */
-    private synchronized long beginTerm(long sentNanos, long millis) {
-        if (millis == leaseMillis) {
-            return term.get();
+    private Tenure.Renewal begin(long millis) {
+        synchronized (tenure) {
+            return tenure.renew(millis, System.nanoTime());
         }
-        leaseMillis = millis;
-        if (endOf(sentNanos, millis) - endNanos < 0) {
-            extend(sentNanos, millis);
-        }
-        return term.incrementAndGet();
     }
 
-    private synchronized void renewed(boolean held, long sentNanos, long sentIn) {
+    private CompletableFuture<Void> send(Tenure.Renewal renewal) {
+        return locks.renew(this, renewal.leaseMillis()).thenAccept(held -> answered(renewal, held));
+    }
+
+    private void answered(Tenure.Renewal renewal, boolean held) {
+        synchronized (tenure) {
+            tenure.onRenewed(renewal, held);
+        }
         if (!held) {
-            over = true;
             locks.forget(this);
-        } else if (sentIn == term.get() && endOf(sentNanos, leaseMillis) - endNanos > 0) {
-            extend(sentNanos, leaseMillis);
         }
     }
 
     /** Releases the lock, without waiting until the release is in the log. A second call does nothing. */
     @Override
     public void close() {
-        if (!over) {
-            over = true;
+        boolean releases;
+        synchronized (tenure) {
+            releases = tenure.end();
+        }
+        if (releases) {
             locks.release(this);
         }
     }

@@ -3,10 +3,15 @@ package io.synod.lock;
 import io.synod.Replicated;
 import io.synod.Synod;
 import io.synod.SynodException;
+import io.synod.internal.lease.Acquisition;
+import io.synod.internal.lease.Acquisition.Step;
+import io.synod.internal.lease.Silences;
+import io.synod.internal.lease.Tenure;
 import io.synod.lock.LockTable.Holder;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +21,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,20 +45,13 @@ public final class Locks implements AutoCloseable {
     /** The default length of a lease, which is how long a process keeps a lock after its last renewal. */
     public static final Duration LEASE = Duration.ofSeconds(10);
 
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long RENEWAL_MILLIS = 100;
-
-    /**
-     * This process's last observation of a lock: the holder's fencing number, the holder's count of renewals, and the
-     * time at which this process first saw those two numbers.
-     */
-    private record Seen(long fence, long renewals, long sinceNanos) {}
 
     private final Replicated<LockTable> replicated;
     private final long process = new SecureRandom().nextLong();
     private final AtomicLong numbers = new AtomicLong();
     private final Map<Long, CompletableFuture<Holder>> waiting = new ConcurrentHashMap<>();
-    private final Map<String, Seen> seen = new ConcurrentHashMap<>();
+    private final Silences silences = new Silences();
     private final Set<Lease> held = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService renewals = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("synod-leases").daemon().factory());
@@ -111,48 +110,91 @@ public final class Locks implements AutoCloseable {
     public @Nullable Lease tryAcquire(String key, Duration wait, Duration lease, boolean renewed)
             throws InterruptedException {
         long leaseMillis = Lease.millisOf(lease);
-        long deadlineNanos = System.nanoTime() + Math.clamp(TimeUnit.NANOSECONDS.convert(wait), 0, Long.MAX_VALUE / 2);
-        while (true) {
-            long number = numbers.incrementAndGet();
-            try {
-                long sentNanos = System.nanoTime();
-                long fence = ask(key, number, leaseMillis, wait.isPositive(), deadlineNanos);
-                Lease granted = new Lease(this, key, fence, sentNanos, leaseMillis, renewed);
-                if (fence != 0 && granted.confirm()) {
-                    return hold(granted);
-                }
-            } catch (InterruptedException | RuntimeException e) {
-                boolean interrupted = Thread.interrupted();
-                withdraw(key, number);
-                if (interrupted) {
-                    throw (InterruptedException) new InterruptedException(e.getMessage()).initCause(e);
-                }
-                throw e;
-            }
-            // The lock was not granted, or was granted and lost again before this process learned of the grant.
-            if (System.nanoTime() - deadlineNanos >= 0) {
+        long waitNanos = Math.clamp(TimeUnit.NANOSECONDS.convert(wait), 0, Long.MAX_VALUE / 2);
+        Acquisition call =
+                new Acquisition(key, leaseMillis, waitNanos, silences, numbers::incrementAndGet, System.nanoTime());
+        try {
+            Step.Granted granted = follow(call, key, leaseMillis);
+            if (granted == null) {
                 return null;
             }
+            Lease acquired = new Lease(this, key, granted.fence(), granted.tenure(), renewed);
+            held.add(acquired);
+            return acquired;
+        } catch (InterruptedException | RuntimeException e) {
+            boolean interrupted = Thread.interrupted();
+            withdraw(key, call.number());
+            if (interrupted) {
+                throw (InterruptedException) new InterruptedException(e.getMessage()).initCause(e);
+            }
+            throw e;
         }
     }
 
-    /** Returns the fencing number, or 0 if the lock was not granted. */
-    private long ask(String key, long number, long leaseMillis, boolean waits, long deadlineNanos)
-            throws InterruptedException {
-        CompletableFuture<Holder> turn = new CompletableFuture<>();
-        waiting.put(number, turn);
+    /** Takes the steps of a call. Returns null if the lock did not become free in time. */
+    private Step.@Nullable Granted follow(Acquisition call, String key, long leaseMillis) throws InterruptedException {
+        Step step = decide(call::request);
+        long registered = 0;
         try {
-            long fence = table().acquire(key, process, number, leaseMillis, waits);
-            if (fence != 0) {
-                return fence;
+            while (!(step instanceof Step.Granted || step instanceof Step.TimedOut)) {
+                if (registered != call.number()) {
+                    waiting.remove(registered);
+                    registered = call.number();
+                    waiting.put(registered, new CompletableFuture<>());
+                }
+                step = take(step, call, key, leaseMillis);
             }
-            if (waits) {
-                return await(key, number, turn, deadlineNanos);
-            }
-            return expireIfSilent(key) > 0 ? 0 : table().acquire(key, process, number, leaseMillis, false);
         } finally {
-            waiting.remove(number);
+            waiting.remove(registered);
         }
+        return step instanceof Step.Granted granted ? granted : null;
+    }
+
+    private Step take(Step step, Acquisition call, String key, long leaseMillis) throws InterruptedException {
+        return switch (step) {
+            case Step.Acquire(long number, boolean waits) -> {
+                long fence = table().acquire(key, process, number, leaseMillis, waits);
+                yield decide(now -> call.onFence(fence, now));
+            }
+            case Step.Look unused -> {
+                Silences.Holding holder = holding(key);
+                yield decide(now -> call.onHolder(holder, now));
+            }
+            case Step.Expire(long fence, long renewalCount) -> {
+                table().expire(key, fence, renewalCount);
+                yield decide(call::onExpired);
+            }
+            case Step.Await(long nanos) -> {
+                long fence = awaitTurn(call.number(), nanos);
+                yield decide(now -> call.onAwaited(fence, now));
+            }
+            case Step.AskQueued(long number) -> call.onQueued(replicated.local().isWaiting(key, process, number));
+            case Step.Leave(long number) -> {
+                long fence = table().leave(key, process, number);
+                yield decide(now -> call.onFence(fence, now));
+            }
+            case Step.Renew(long fence, Tenure.Renewal renewal) -> {
+                boolean wasHeld = table().renew(key, fence, renewal.leaseMillis());
+                yield decide(now -> call.onRenewed(renewal, wasHeld, now));
+            }
+            case Step.Unconfirmed unused -> throw new SynodException("the lease of '" + key + "', " + leaseMillis
+                    + " ms, ran out before the cluster confirmed it; use a longer lease");
+            case Step.Granted granted -> granted;
+            case Step.TimedOut timedOut -> timedOut;
+        };
+    }
+
+    /** Gives an acquisition the present time. The acquisitions of all threads share {@link #silences}. */
+    private Step decide(LongFunction<Step> decision) {
+        synchronized (silences) {
+            return decision.apply(System.nanoTime());
+        }
+    }
+
+    private Silences.@Nullable Holding holding(String key) {
+        Holder holder = replicated.local().holder(key);
+        return holder == null ? null : new Silences.Holding(holder.fence(), holder.renewals(), holder.leaseMillis(),
+                replicated.local().silentMillis(key, holder.fence(), holder.renewals()));
     }
 
     /**
@@ -171,12 +213,6 @@ public final class Locks implements AutoCloseable {
         }
     }
 
-    private Lease hold(Lease lease) {
-        held.add(lease);
-        seen.remove(lease.key());
-        return lease;
-    }
-
     private void granted(Holder holder) {
         CompletableFuture<Holder> turn = holder.process() == process ? waiting.get(holder.number()) : null;
         if (turn != null) {
@@ -184,69 +220,19 @@ public final class Locks implements AutoCloseable {
         }
     }
 
-    /**
-     * Waits until the request is granted the lock. Returns the fencing number, or 0 if the lock was not granted in
-     * time.
-     */
-    private long await(String key, long number, CompletableFuture<Holder> turn, long deadlineNanos)
-            throws InterruptedException {
-        while (true) {
-            long silentNanos = expireIfSilent(key);
-            long leftNanos = deadlineNanos - System.nanoTime();
-            if (leftNanos <= 0) {
-                return table().leave(key, process, number);
-            }
-            Holder holder =
-                    awaitTurn(turn, Math.min(leftNanos, Math.clamp(silentNanos, LOOK_NANOS / 1_000, LOOK_NANOS)));
-            if (holder != null) {
-                return holder.fence();
-            }
-            if (!replicated.local().isWaiting(key, process, number)) {
-                // The request has left the queue, but no grant was reported. This copy may have skipped the grant by
-                // loading a snapshot. If so, leave() returns the fencing number.
-                return table().leave(key, process, number);
-            }
-        }
-    }
-
-    private static @Nullable Holder awaitTurn(CompletableFuture<Holder> turn, long nanos) throws InterruptedException {
+    /** Returns the fencing number that a request is granted within a time, or 0. */
+    private long awaitTurn(long number, long nanos) throws InterruptedException {
         try {
-            return turn.get(nanos, TimeUnit.NANOSECONDS);
+            return Objects.requireNonNull(waiting.get(number)).get(nanos, TimeUnit.NANOSECONDS).fence();
         } catch (TimeoutException ignored) {
-            return null;
+            return 0;
         } catch (ExecutionException e) {
             throw new SynodException(String.valueOf(e.getCause()), e);
         }
     }
 
-    /**
-     * Takes a lock from its holder if the holder has not renewed it for the length of the lease. Returns the
-     * nanoseconds that are left of the holder's lease, or 0 if the lease has run out or the lock is free.
-     */
-    private long expireIfSilent(String key) {
-        Holder holder = replicated.local().holder(key);
-        if (holder == null) {
-            seen.remove(key);
-            return 0;
-        }
-        long silentMillis = replicated.local().silentMillis(key, holder.fence(), holder.renewals());
-        long now = System.nanoTime();
-        Seen last = seen.compute(key, (name, before) -> before != null && before.fence == holder.fence()
-                && before.renewals == holder.renewals() ? before : new Seen(holder.fence(), holder.renewals(), now));
-        long silentNanos = Math.max(now - last.sinceNanos, TimeUnit.MILLISECONDS.toNanos(silentMillis));
-        long left = TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis()) - silentNanos;
-        if (left > 0) {
-            return left;
-        }
-        table().expire(key, holder.fence(), holder.renewals());
-        return 0;
-    }
-
-    /** Sends the automatic renewals that are due. A renewal is due after a third of the lease's length. */
     private void renewAll() {
-        for (Lease lease : held) {
-            lease.renewIfDue(millis -> renew(lease, millis));
-        }
+        held.forEach(Lease::renewIfDue);
     }
 
     /** Sends a renewal without waiting for the answer. The future says whether the lock was still held. */

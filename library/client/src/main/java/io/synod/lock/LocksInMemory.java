@@ -32,7 +32,7 @@ final class LocksInMemory implements LockTable {
         private final Deque<Waiting> waiting = new ArrayDeque<>();
     }
 
-    /** Supplies the log's time, and says whether a command is being replayed. Tests have their own implementation. */
+    /** Supplies the times, and says whether a command is being replayed. Tests have their own implementation. */
     interface Clocks {
 
         /** Returns the last time that the table has seen, in milliseconds since 1970; 0 if it has seen none. */
@@ -45,12 +45,17 @@ final class LocksInMemory implements LockTable {
             return Objects.requireNonNull(CommandScope.current()).untimedUntilMillis();
         }
 
+        /** Returns the time of this process's monotonic clock. */
+        default long nanoTime() {
+            return System.nanoTime();
+        }
+
         default boolean isReplay() {
             return CommandContext.isReplay();
         }
     }
 
-    /** A holder, and the {@link System#nanoTime} at which this process saw the holder's grant or last renewal. */
+    /** A holder, and the {@link Clocks#nanoTime} at which this process saw the holder's grant or last renewal. */
     private record Heard(Holder holder, long nanos) {}
 
     /**
@@ -99,7 +104,7 @@ final class LocksInMemory implements LockTable {
         lock.holder = holder;
         renewedMillis.put(key, clocks.logMillis());
         if (!clocks.isReplay()) {
-            heard.put(key, new Heard(holder, System.nanoTime()));
+            heard.put(key, new Heard(holder, clocks.nanoTime()));
         }
     }
 
@@ -115,7 +120,7 @@ final class LocksInMemory implements LockTable {
         }
         Heard last = heard.get(key);
         if (last != null && last.holder.equals(holder)) {
-            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - last.nanos);
+            return TimeUnit.NANOSECONDS.toMillis(clocks.nanoTime() - last.nanos);
         }
         long renewed = renewedMillis.getOrDefault(key, 0L);
         long renewedAtTheLatest = Math.max(renewed, clocks.untimedUntilMillis());

@@ -11,6 +11,7 @@ class LocksInMemoryTests {
 
     private final List<Holder> granted = new ArrayList<>();
     private long logMillis = 5_000;
+    private long nanos;
     private boolean isReplay;
     private final LocksInMemory locks = new LocksInMemory(granted::add, new LocksInMemory.Clocks() {
         @Override
@@ -21,6 +22,11 @@ class LocksInMemoryTests {
         @Override
         public long untimedUntilMillis() {
             return 0;
+        }
+
+        @Override
+        public long nanoTime() {
+            return nanos;
         }
 
         @Override
@@ -37,10 +43,11 @@ class LocksInMemoryTests {
         long late = locks.acquire("b", 1, 2, 100, true);
 
         logMillis += 3_601_000;
+        nanos += 7_000_000;
 
         assertThat(locks.silentMillis("a", early, 0)).isEqualTo(3_600_000);
         assertThat(locks.silentMillis("a", early, 1)).as("another renewal").isZero();
-        assertThat(locks.silentMillis("b", late, 0)).isLessThan(60_000);
+        assertThat(locks.silentMillis("b", late, 0)).isEqualTo(7);
     }
 
     @Test

@@ -1,0 +1,181 @@
+package io.synod.internal.lease;
+
+import io.synod.role.Deterministic;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides the steps of one call that acquires a lock. Each method takes the result of the last step and returns the
+ * next step. If a step fails, the caller withdraws the request with the present {@link #number}. All times are of one
+ * monotonic clock.
+ */
+@Deterministic
+public final class Acquisition {
+
+    private static final long LOOK_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long LOOK_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+    /** Without this limit, a call would never return for a lease that is shorter than a round trip. */
+    private static final int CONFIRMATIONS_MAX = 3;
+
+    /** What the caller does next. */
+    public sealed interface Step {
+
+        /** Runs the command {@code acquire}, for {@link #onFence}. */
+        record Acquire(long number, boolean waits) implements Step {}
+
+        /** Reads the lock's holder from this process's copy, for {@link #onHolder}. */
+        record Look() implements Step {}
+
+        /** Runs the command {@code expire}, for {@link #onExpired}. */
+        record Expire(long fence, long renewals) implements Step {}
+
+        /** Waits so long at most for this process's copy to grant the request, for {@link #onAwaited}. */
+        record Await(long nanos) implements Step {}
+
+        /** Asks this process's copy whether the request is in the queue, for {@link #onQueued}. */
+        record AskQueued(long number) implements Step {}
+
+        /** Runs the command {@code leave}, for {@link #onFence}. */
+        record Leave(long number) implements Step {}
+
+        /** Runs the command {@code renew}, for {@link #onRenewed}. */
+        record Renew(long fence, Tenure.Renewal renewal) implements Step {}
+
+        /** Ends the call with the lock. */
+        record Granted(long fence, Tenure tenure) implements Step {}
+
+        /** Ends the call without the lock, which has not become free in time. */
+        record TimedOut() implements Step {}
+
+        /** Fails the call, because the lease ran out each time before the cluster had confirmed it. */
+        record Unconfirmed() implements Step {}
+    }
+
+    private final String key;
+    private final long leaseMillis;
+    private final boolean waits;
+    private final long deadlineNanos;
+    private final Silences silences;
+    private final LongSupplier numbers;
+
+    private long number;
+    private long sentNanos;
+    private boolean isFirstAnswer;
+    private long fence;
+    private @Nullable Tenure tenure;
+    private int confirmations;
+
+    /**
+     * @param waitNanos how long the call waits for the lock; from 0 to half of the greatest number
+     * @param numbers gives each request of the process a number of its own
+     */
+    public Acquisition(String key, long leaseMillis, long waitNanos, Silences silences, LongSupplier numbers,
+            long nowNanos) {
+        this.key = key;
+        this.leaseMillis = leaseMillis;
+        this.waits = waitNanos > 0;
+        this.deadlineNanos = nowNanos + waitNanos;
+        this.silences = silences;
+        this.numbers = numbers;
+    }
+
+    /** Returns the number of the present request. */
+    public long number() {
+        return number;
+    }
+
+    /** Returns the first step of a request. */
+    public Step request(long nowNanos) {
+        number = numbers.getAsLong();
+        sentNanos = nowNanos;
+        isFirstAnswer = true;
+        return new Step.Acquire(number, waits);
+    }
+
+    /** The lock was not granted, or was granted and lost again before this process learned of the grant. */
+    private Step again(long nowNanos) {
+        return nowNanos - deadlineNanos >= 0 ? new Step.TimedOut() : request(nowNanos);
+    }
+
+    /** Takes the fencing number that a command has returned; 0 if the request does not have the lock. */
+    public Step onFence(long granted, long nowNanos) {
+        boolean looks = isFirstAnswer;
+        isFirstAnswer = false;
+        if (granted != 0) {
+            return grant(granted, nowNanos);
+        }
+        return looks ? new Step.Look() : again(nowNanos);
+    }
+
+    /** Takes the holder; null if the lock is free. A holder that was silent for its whole lease loses the lock. */
+    public Step onHolder(Silences.@Nullable Holding holder, long nowNanos) {
+        if (holder == null) {
+            silences.forget(key);
+            return afterLook(0, nowNanos);
+        }
+        long leftNanos = silences.leftNanos(key, holder, nowNanos);
+        return leftNanos > 0 ? afterLook(leftNanos, nowNanos) : new Step.Expire(holder.fence(), holder.renewals());
+    }
+
+    /** Says that {@link Step.Expire} has run, whether or not it took the lock from the holder. */
+    public Step onExpired(long nowNanos) {
+        return afterLook(0, nowNanos);
+    }
+
+    private Step afterLook(long leaseLeftNanos, long nowNanos) {
+        if (!waits) {
+            return leaseLeftNanos > 0 ? new Step.TimedOut() : new Step.Acquire(number, false);
+        }
+        long leftNanos = deadlineNanos - nowNanos;
+        return leftNanos <= 0 ? new Step.Leave(number)
+                : new Step.Await(Math.min(leftNanos, Math.clamp(leaseLeftNanos, LOOK_NANOS_MIN, LOOK_NANOS_MAX)));
+    }
+
+    /** Takes the fencing number that the copy has granted the request; 0 if it has granted none. */
+    public Step onAwaited(long granted, long nowNanos) {
+        return granted == 0 ? new Step.AskQueued(number) : grant(granted, nowNanos);
+    }
+
+    /**
+     * Takes whether the request is in the queue. If the request has left the queue and no grant was reported, the copy
+     * may have skipped the grant by loading a snapshot. The command {@code leave} then returns the fencing number.
+     */
+    public Step onQueued(boolean isQueued) {
+        return isQueued ? new Step.Look() : new Step.Leave(number);
+    }
+
+    /**
+     * The lease counts from the request, because this process cannot tell when the lock was granted. After a long wait,
+     * little or nothing of that lease is left, so it is renewed first.
+     */
+    private Step grant(long granted, long nowNanos) {
+        Tenure begun = new Tenure(sentNanos, leaseMillis);
+        fence = granted;
+        tenure = begun;
+        confirmations = 0;
+        return begun.isRenewalDue(nowNanos) ? confirm(begun, nowNanos) : hold(begun);
+    }
+
+    private Step confirm(Tenure begun, long nowNanos) {
+        return confirmations++ < CONFIRMATIONS_MAX ? new Step.Renew(fence, begun.renew(leaseMillis, nowNanos))
+                : new Step.Unconfirmed();
+    }
+
+    private Step hold(Tenure begun) {
+        silences.forget(key);
+        return new Step.Granted(fence, begun);
+    }
+
+    /** Takes the answer to {@link Step.Renew}, which says whether the lock was still held. */
+    public Step onRenewed(Tenure.Renewal renewal, boolean wasHeld, long nowNanos) {
+        Tenure begun = Objects.requireNonNull(tenure);
+        begun.onRenewed(renewal, wasHeld);
+        if (!wasHeld) {
+            return again(nowNanos);
+        }
+        return begun.remainingNanos(nowNanos) > 0 ? hold(begun) : confirm(begun, nowNanos);
+    }
+}
