@@ -1,11 +1,13 @@
 package io.synod;
 
+import io.synod.internal.read.ConsumerMachine;
+import io.synod.internal.read.ConsumerMachine.Step;
+import io.synod.protocol.stream.Place;
 import io.synod.submission.ConsumerPace;
-
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -21,17 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogConsumer<T> implements AutoCloseable {
 
-    private static final Duration WAIT = Duration.ofMillis(200);
-    private static final long MOVE_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
-
     private final Log<T> log;
     private final String name;
     private final List<String> streams;
     private volatile @Nullable LogReader<T> reader;
     private volatile boolean closed;
-    private @Nullable Position stored;
     private final ConsumerPace pace = new ConsumerPace(System.nanoTime());
 
     LogConsumer(Log<T> log, String name, List<String> streams) {
@@ -85,131 +81,108 @@ public final class LogConsumer<T> implements AutoCloseable {
      * @param step returns the append for a value, or null if there is nothing to append
      */
     public void process(Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> step) {
-        stored = position();
-        Position begin = stored;
+        Position begin = position();
         LogStream<T> selected = log.stream(streams.toArray(String[]::new));
         try (LogReader<T> open = begin == null ? selected.followAll() : selected.follow(begin)) {
             reader = open;
-            run(open, step);
-        }
-    }
-
-    private void run(LogReader<T> open,
-            Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> step) {
-        Position handled = null;
-        long movedNanos = System.nanoTime();
-        try {
-            while (!closed) {
-                StreamEntry<T> entry = open.pollEntry(WAIT);
-                if (entry != null) {
-                    Handling handling = handle(entry, step);
-                    if (handling == Handling.GIVEN_UP) {
-                        break;
-                    }
-                    handled = handling == Handling.APPENDED ? null : entry.position().next();
-                }
-                if (System.nanoTime() - movedNanos > MOVE_NANOS) {
-                    movedNanos = System.nanoTime();
-                    store(handled != null, open.position());
-                    handled = null;
-                }
-            }
+            new Run(begin, open, step).toTheEnd();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return;
-        } catch (RuntimeException e) {
-            storeDespite(e, handled);
-            throw e;
-        }
-        store(handled != null, handled);
-    }
-
-    /**
-     * The result of handling a value. {@code PASSED} means that the step returned no append. {@code APPENDED} means
-     * that the step's append is in the log, and has already moved the consumer. {@code GIVEN_UP} means that the
-     * consumer was closed, or the thread was interrupted, before the append succeeded.
-     */
-    private enum Handling {
-        PASSED, APPENDED, GIVEN_UP
-    }
-
-    private Handling handle(StreamEntry<T> entry,
-            Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> step) {
-        for (long pauseNanos = 0;; pauseNanos = Math.min(WAIT.toNanos(), 2 * pauseNanos + PAUSE_NANOS_MIN)) {
-            Append<? extends T> append = step.apply(entry);
-            if (append == null) {
-                return Handling.PASSED;
-            }
-            if (move(append, entry.position().next())) {
-                return Handling.APPENDED;
-            }
-            if (closed || Thread.currentThread().isInterrupted()) {
-                return Handling.GIVEN_UP;
-            }
-            // Pause before the retry: each attempt takes space in the log, and the step's condition may never hold.
-            LockSupport.parkNanos(pauseNanos);
         }
     }
 
-    private void store(boolean hasHandled, @Nullable Position reached) {
-        Position before = stored;
-        long nowNanos = System.nanoTime();
-        if (reached != null && (hasHandled || before == null
-                || pace.isIdleMoveDue(reached.instance() - before.instance(), nowNanos))) {
-            pace.moved(!hasHandled, nowNanos);
-            var unused = move(Append.empty(), reached);
-        }
-    }
+    /** Takes the steps that a {@link ConsumerMachine} decides, on the calling thread. */
+    private final class Run {
 
-    private void storeDespite(RuntimeException failure, @Nullable Position handled) {
-        try {
-            store(!(failure instanceof SynodException), failure instanceof SynodException ? null : handled);
-        } catch (SynodException e) {
-            failure.addSuppressed(e);
-        }
-    }
+        private final ConsumerMachine<Position> machine;
+        private final LogReader<T> open;
+        private final Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> handler;
+        private @Nullable StreamEntry<T> entry;
+        private @Nullable Append<? extends T> result;
+        private @Nullable RuntimeException moveFailure;
 
-    /**
-     * Submits an append together with a move of this consumer to the given position. Returns false if the move was
-     * possible but one of the append's conditions failed. Retrying after an unknown outcome is safe, because the move
-     * can succeed only once.
-     */
-    private boolean move(Append<? extends T> append, Position to) {
-        boolean mayBeDone = false;
-        while (true) {
+        Run(@Nullable Position begin, LogReader<T> open,
+                Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> handler) {
+            this.machine =
+                    new ConsumerMachine<>(begin, at -> new Place(at.instance(), at.index()), pace, System.nanoTime());
+            this.open = open;
+            this.handler = handler;
+        }
+
+        void toTheEnd() throws InterruptedException {
             try {
-                log.append(append.moving(name, stored, to)).join();
-                stored = to;
-                return true;
-            } catch (CompletionException e) {
-                if (e.getCause() instanceof ConflictException conflict) {
-                    return judge(conflict, to, mayBeDone);
+                follow(machine.start());
+            } catch (SynodException e) {
+                throw e;
+            } catch (RuntimeException e) {
+                try {
+                    follow(machine.finish(System.nanoTime()));
+                } catch (SynodException unstored) {
+                    e.addSuppressed(unstored);
                 }
-                mayBeDone |= e.getCause() instanceof UnknownOutcomeException;
-                boolean isPassing = e.getCause() instanceof UnknownOutcomeException
-                        || e.getCause() instanceof RefusedException refused
-                                && refused.reason() == RefusedException.Reason.UNAVAILABLE;
-                if (!isPassing || closed || Thread.currentThread().isInterrupted()) {
-                    throw e.getCause() instanceof SynodException known ? known : e;
-                }
-                LockSupport.parkNanos(WAIT.toNanos());
+                throw e;
             }
         }
-    }
 
-    private boolean judge(ConflictException failure, Position to, boolean mayBeDone) {
-        for (ConflictException.Conflict conflict : failure.conflicts()) {
-            if (conflict.kind() == ConflictException.Kind.CONSUMER && conflict.name().equals(name)) {
-                Position actual = conflict.actual();
-                if (!mayBeDone || actual == null || actual.instance() != to.instance()
-                        || actual.index() != to.index()) {
-                    throw failure;
-                }
-                stored = to;
-                return true;
+        private void follow(Step<Position> first) throws InterruptedException {
+            Step<Position> step = first;
+            while (!(step instanceof Step.End<Position>)) {
+                step = switch (step) {
+                    case Step.Poll<Position> poll ->
+                            closed ? machine.finish(System.nanoTime()) : poll(poll.waitNanos());
+                    case Step.Handle<Position> handle -> handle(handle.pauseNanos());
+                    case Step.AskReached<Position> unused -> machine.onReached(open.position(), System.nanoTime());
+                    case Step.Move<Position> move -> move(move);
+                    case Step.Fail<Position> unused -> throw Objects.requireNonNull(moveFailure);
+                    case Step.End<Position> end -> end;
+                };
             }
         }
-        return false;
+
+        private Step<Position> poll(long waitNanos) throws InterruptedException {
+            StreamEntry<T> next = open.pollEntry(Duration.ofNanos(waitNanos));
+            entry = next;
+            return machine.onPolled(next == null ? null : next.position().next(), System.nanoTime());
+        }
+
+        private Step<Position> handle(long pauseNanos) {
+            LockSupport.parkNanos(pauseNanos);
+            result = handler.apply(Objects.requireNonNull(entry));
+            return machine.onHandled(result != null, System.nanoTime());
+        }
+
+        private Step<Position> move(Step.Move<Position> move) {
+            LockSupport.parkNanos(move.pauseNanos());
+            Append<? extends T> append = move.withResult() ? Objects.requireNonNull(result) : Append.empty();
+            try {
+                log.append(append.moving(name, move.from(), move.to())).join();
+                return machine.onMoved(System.nanoTime());
+            } catch (CompletionException e) {
+                if (e.getCause() instanceof SynodException failure) {
+                    return failed(failure);
+                }
+                throw e;
+            }
+        }
+
+        private Step<Position> failed(SynodException failure) {
+            moveFailure = failure;
+            boolean isStopping = closed || Thread.currentThread().isInterrupted();
+            if (failure instanceof ConflictException conflicts) {
+                for (ConflictException.Conflict conflict : conflicts.conflicts()) {
+                    if (conflict.kind() == ConflictException.Kind.CONSUMER && conflict.name().equals(name)) {
+                        return machine.onMovedElsewhere(conflict.actual(), System.nanoTime());
+                    }
+                }
+                return machine.onConditionFailed(isStopping, System.nanoTime());
+            }
+            boolean isUnknown = failure instanceof UnknownOutcomeException;
+            if (isUnknown || failure instanceof RefusedException refused
+                    && refused.reason() == RefusedException.Reason.UNAVAILABLE) {
+                return machine.onUnavailable(isUnknown, isStopping);
+            }
+            throw failure;
+        }
     }
 
     /** Makes {@link #forEach} and {@link #process} return once the current value has been handled. */

@@ -10,11 +10,9 @@ import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Place;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -24,16 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogFeed implements AutoCloseable {
 
-    private static final int OTHER_LOG = 4_409;
-    private static final int GONE = 4_410;
-    private static final int HTTP_OTHER_LOG = 409;
     private static final byte VALUES = 1;
     private static final byte TIMED_VALUES = 2;
-    private static final long RETRY_MILLIS_MIN = 10;
-    private static final long RETRY_MILLIS_MAX = 1_000;
     private static final int INSTANCES_A_READ = 256;
-    /** The feed waits so long for the only learner that may have what follows. A learner's restart takes less time. */
-    private static final long LACKING_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
     private static final long JOIN_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long JOIN_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
@@ -75,6 +66,7 @@ public final class LogFeed implements AutoCloseable {
     }
 
     private final Learners learners;
+    private final Failover<LearnerCalls> failover;
     private final String start;
     private final @Nullable LocalLog local;
     private @Nullable SessionId onlySession;
@@ -83,12 +75,6 @@ public final class LogFeed implements AutoCloseable {
     /** The feed reads on at this instance and index. The instance is 0 until something was read. */
     private long instance;
     private int index;
-    private int learner;
-    /** These learners lack what follows. The next two fields say since when, and what the last of them said. */
-    private final Set<LearnerCalls> lacking = new HashSet<>();
-    private long lackingNanos;
-    private String lack = "";
-    private long retryMillis = RETRY_MILLIS_MIN;
     /** Is true if the learner had sent all that it had. */
     private boolean isCurrent;
     private volatile @Nullable LocalReader reader;
@@ -102,7 +88,7 @@ public final class LogFeed implements AutoCloseable {
         this.local = local;
         this.log = log;
         this.start = from;
-        this.learner = learners.any();
+        this.failover = new Failover<>(learners.any());
     }
 
     /**
@@ -155,7 +141,7 @@ public final class LogFeed implements AutoCloseable {
 
     /** Returns whether a learner lacks what follows, and no other learner has given it yet. */
     public boolean isLacking() {
-        return !lacking.isEmpty();
+        return failover.isLacking();
     }
 
     /**
@@ -170,7 +156,7 @@ public final class LogFeed implements AutoCloseable {
         LocalReader near = local == null ? null : joined(local);
         if (near != null && local != null) {
             disconnect();
-            lacking.clear();
+            failover.onValues();
             return read(local, near, nanos, consumer);
         }
         LearnerCalls.Subscription open = connection;
@@ -183,9 +169,9 @@ public final class LogFeed implements AutoCloseable {
         Object next = open.take(nanos);
         if (next instanceof ByteBuffer frame) {
             if (hasValues(frame.get(frame.position()))) {
-                lacking.clear();
+                failover.onValues();
             }
-            retryMillis = RETRY_MILLIS_MIN;
+            failover.onFrame();
             return give(frame, consumer);
         }
         if (next instanceof Disconnection end) {
@@ -288,7 +274,7 @@ public final class LogFeed implements AutoCloseable {
             query.put("client", onlySession.toString());
         }
         try {
-            LearnerCalls.Subscription made = learners.get(learner).subscribe(query);
+            LearnerCalls.Subscription made = failover.choose(learners.all()).subscribe(query);
             connection = made;
             if (closed) {
                 made.close();
@@ -303,36 +289,17 @@ public final class LogFeed implements AutoCloseable {
         return null;
     }
 
-    /** Waits before the next connection, and longer after each connection that brought nothing. */
+    /** Waits before the next connection. */
     private void pause(long nanosMax) throws InterruptedException {
         if (!closed) {
-            TimeUnit.MILLISECONDS.sleep(Math.min(retryMillis, TimeUnit.NANOSECONDS.toMillis(nanosMax)));
-            retryMillis = Math.min(RETRY_MILLIS_MAX, 2 * retryMillis);
+            TimeUnit.MILLISECONDS.sleep(Math.min(failover.nextPauseMillis(), TimeUnit.NANOSECONDS.toMillis(nanosMax)));
         }
     }
 
     /** Goes on to the next learner, or throws if no learner can help. */
     private void ended(Disconnection end, Consumer consumer) {
         consumer.disconnected(end);
-        switch (end.code()) {
-            case 400, 401, 403, 404 -> throw new Failure("the learner refuses the request to read: " + end.reason());
-            case OTHER_LOG, HTTP_OTHER_LOG, GONE -> {
-                if (lacking.isEmpty()) {
-                    lackingNanos = System.nanoTime();
-                }
-                lacking.add(learners.get(learner));
-                lack = end.reason();
-                if (lacking.containsAll(learners.all())) {
-                    throw new Failure.LogGone("no learner has the log from " + from() + " on: " + lack);
-                }
-            }
-            default -> {
-                if (isLacking() && System.nanoTime() - lackingNanos > LACKING_NANOS_MAX) {
-                    throw new Failure.LogGone("no learner that answers has the log from " + from() + " on: " + lack);
-                }
-            }
-        }
-        learner++;
+        failover.onEnded(end, learners.all(), from(), System.nanoTime());
     }
 
     private static boolean hasValues(byte kind) {

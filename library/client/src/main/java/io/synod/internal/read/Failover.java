@@ -1,0 +1,96 @@
+package io.synod.internal.read;
+
+import io.synod.internal.Failure;
+import io.synod.role.Deterministic;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides which learner a reader asks next, how long the reader pauses before that, and when it gives up.
+ *
+ * @param <L> the type of learners
+ */
+@Deterministic
+public final class Failover<L> {
+
+    private static final int OTHER_LOG = 4_409;
+    private static final int GONE = 4_410;
+    private static final int HTTP_OTHER_LOG = 409;
+    private static final long RETRY_MILLIS_MIN = 10;
+    private static final long RETRY_MILLIS_MAX = 1_000;
+
+    /** A reader waits so long for the only learner that may have what follows. A learner's restart takes less time. */
+    private static final long LACKING_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
+
+    private int learner;
+    private long retryMillis = RETRY_MILLIS_MIN;
+
+    /** These learners lack what follows. The next two fields say since when, and what the last of them said. */
+    private final Set<L> lacking = new LinkedHashSet<>();
+
+    private long lackingNanos;
+    private String lack = "";
+
+    /** @param first the index of the learner to begin with */
+    public Failover(int first) {
+        learner = first;
+    }
+
+    /** Returns the learner to ask, of the present ones. */
+    public L choose(List<L> all) {
+        return all.get(Math.floorMod(learner, all.size()));
+    }
+
+    /** Returns whether a learner lacks what follows, and no other learner has given it yet. */
+    public boolean isLacking() {
+        return !lacking.isEmpty();
+    }
+
+    /** Says that the learner has sent something. */
+    public void onFrame() {
+        retryMillis = RETRY_MILLIS_MIN;
+    }
+
+    /** Says that the reader has got what follows. */
+    public void onValues() {
+        lacking.clear();
+    }
+
+    /** Returns the pause before the next connection, which doubles with each connection that has brought nothing. */
+    public long nextPauseMillis() {
+        long millis = retryMillis;
+        retryMillis = Math.min(RETRY_MILLIS_MAX, 2 * millis);
+        return millis;
+    }
+
+    /**
+     * Goes on to the next learner.
+     *
+     * @param from where the reader reads on, for the message
+     * @throws Failure.LogGone if no learner that answers within a minute has what follows
+     * @throws Failure if the learner refuses to be read
+     */
+    public void onEnded(Disconnection end, List<L> all, String from, long nowNanos) {
+        switch (end.code()) {
+            case 400, 401, 403, 404 -> throw new Failure("the learner refuses the request to read: " + end.reason());
+            case OTHER_LOG, HTTP_OTHER_LOG, GONE -> {
+                if (lacking.isEmpty()) {
+                    lackingNanos = nowNanos;
+                }
+                lacking.add(choose(all));
+                lack = end.reason();
+                if (lacking.containsAll(all)) {
+                    throw new Failure.LogGone("no learner has the log from " + from + " on: " + lack);
+                }
+            }
+            default -> {
+                if (isLacking() && nowNanos - lackingNanos > LACKING_NANOS_MAX) {
+                    throw new Failure.LogGone("no learner that answers has the log from " + from + " on: " + lack);
+                }
+            }
+        }
+        learner++;
+    }
+}
