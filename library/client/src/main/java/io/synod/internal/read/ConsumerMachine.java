@@ -25,7 +25,9 @@ public final class ConsumerMachine<P> {
     /** What the consumer does next. */
     public sealed interface Step<P> {
 
-        /** Waits for the next value, for {@link #onPolled}. A consumer that was closed calls {@link #finish} instead. */
+        /**
+         * Waits for the next value, for {@link #onPolled}. A consumer that was closed calls {@link #finish} instead.
+         */
         record Poll<P>(long waitNanos) implements Step<P> {}
 
         /** After a pause, gives the application the value that was polled last, for {@link #onHandled}. */
@@ -116,7 +118,9 @@ public final class ConsumerMachine<P> {
         return begin(reached, false);
     }
 
-    /** Ends the run, because the consumer was closed or the application has thrown. What was handled is stored first. */
+    /**
+     * Ends the run, because the consumer was closed or the application has thrown. What was handled is stored first.
+     */
     public Step<P> finish(long nowNanos) {
         P last = isFinishing ? null : handled;
         isFinishing = true;

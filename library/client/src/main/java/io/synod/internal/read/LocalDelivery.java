@@ -11,8 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns decided batches into delivered values for the readers in this process, dropping duplicates. It needs the log's state at some instance, and
- * keeps the batches that are decided before that state has come. If an instance is missing, it ends all readers. Not thread-safe.
+ * Turns decided batches into delivered values for the readers in this process, dropping duplicates. It needs the log's
+ * state at some instance, and keeps the batches that are decided before that state has come. If an instance is missing,
+ * it ends all readers. Not thread-safe.
  */
 final class LocalDelivery {
 
@@ -41,7 +42,9 @@ final class LocalDelivery {
         return !readers.isEmpty();
     }
 
-    /** Takes over the log's state. No instance may be missing between that state and the first batch that was accepted. */
+    /**
+     * Takes over the log's state. No instance may be missing between that state and the first batch that was accepted.
+     */
     void begin(LogId begun, LogState loaded) {
         log = begun;
         state = loaded;

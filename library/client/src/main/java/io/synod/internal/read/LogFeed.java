@@ -17,8 +17,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the delivered log from a position on, from whichever learner has it. When a learner goes away, the feed asks the next learner for what
- * follows. Once the feed has caught up, it reads from this process's own client node, if it was given one. One thread reads.
+ * Reads the delivered log from a position on, from whichever learner has it. When a learner goes away, the feed asks
+ * the next learner for what follows. Once the feed has caught up, it reads from this process's own client node, if it
+ * was given one. One thread reads.
  */
 public final class LogFeed implements AutoCloseable {
 
@@ -34,7 +35,10 @@ public final class LogFeed implements AutoCloseable {
         /** Takes a value. Its buffer is valid only during this call. */
         void value(long instance, int index, ByteBuffer value);
 
-        /** Takes a value that has streams or headers, or is part of an append. Its bytes are valid only during this call. */
+        /**
+         * Takes a value that has streams or headers, or is part of an append. Its bytes are valid only during this
+         * call.
+         */
         default void labeled(long instance, int index, LabeledValue value) {
             value(instance, index, ByteBuffer.wrap(value.value().toByteArray()));
         }
@@ -42,10 +46,14 @@ public final class LogFeed implements AutoCloseable {
         /** Names the log that the next values are of. */
         default void log(LogId log) {}
 
-        /** Says that all values before this instance were given. A learner says so whenever it has sent all that it has. */
+        /**
+         * Says that all values before this instance were given. A learner says so whenever it has sent all that it has.
+         */
         void complete(long next);
 
-        /** Says that the next values were submitted in this session, and are numbered there from {@code firstNumber} on. */
+        /**
+         * Says that the next values were submitted in this session, and are numbered there from {@code firstNumber} on.
+         */
         default void origin(SessionId session, long firstNumber) {}
 
         /** Gives the log's time of the next values, in milliseconds since 1970; 0 if they have none. */
@@ -56,10 +64,16 @@ public final class LogFeed implements AutoCloseable {
             time(LogEntry.Timestamp.millisOf(stamp));
         }
 
-        /** Says that a learner gives nothing more, before the feed tries the next learner. What this method throws ends the read. */
+        /**
+         * Says that a learner gives nothing more, before the feed tries the next learner. What this method throws ends
+         * the read.
+         */
         default void disconnected(Disconnection why) {}
 
-        /** Says that the token's file cannot be read. The read ends with what this method throws; otherwise the feed tries again. */
+        /**
+         * Says that the token's file cannot be read. The read ends with what this method throws; otherwise the feed
+         * tries again.
+         */
         default void tokenUnreadable(IOException why) {
             throw new Failure("the token cannot be read: " + why.getMessage(), why);
         }
@@ -109,12 +123,17 @@ public final class LogFeed implements AutoCloseable {
         return new LogFeed(learners, local, LogId.UNKNOWN, from);
     }
 
-    /** Has learners send only the values of one session. Call it before the first read, on a feed without a local log. */
+    /**
+     * Has learners send only the values of one session. Call it before the first read, on a feed without a local log.
+     */
     public void filter(SessionId session) {
         onlySession = session;
     }
 
-    /** Has learners send only the values of some streams and prefixes; none for all. Call it before the first read, on a feed without a local log. */
+    /**
+     * Has learners send only the values of some streams and prefixes; none for all. Call it before the first read, on a
+     * feed without a local log.
+     */
     public void filter(List<String> names) {
         streams = names;
     }

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class Agreement {
 
     /**
-     * A check waits so long for the copies that were heard of before, counted from when this copy reads its own report in the log. Those
-     * that stay silent are not waited for again.
+     * A check waits so long for the copies that were heard of before, counted from when this copy reads its own report
+     * in the log. Those that stay silent are not waited for again.
      */
     static final long REPORTS_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -84,7 +84,8 @@ final class Agreement {
     }
 
     /**
-     * Says that a command has thrown here. Exceptions are ordinary results, so only the first one from each place is doubted.
+     * Says that a command has thrown here. Exceptions are ordinary results, so only the first one from each place is
+     * doubted.
      *
      * @param place null for a failure that is always doubted
      * @return whether a check should follow
@@ -118,8 +119,8 @@ final class Agreement {
     }
 
     /**
-     * Says that this copy's reports up to an instance have come back through the log, or never will. Until then the reports of the
-     * others may stand behind the same backlog.
+     * Says that this copy's reports up to an instance have come back through the log, or never will. Until then the
+     * reports of the others may stand behind the same backlog.
      */
     void reported(long instance, long nowNanos) {
         for (Check check : checks.headMap(instance, true).values()) {

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps calls back, in their order, while a copy has not loaded its state and checked itself against the active version. Thread-safe. */
+/**
+ * Keeps calls back, in their order, while a copy has not loaded its state and checked itself against the active
+ * version. Thread-safe.
+ */
 final class CallGate {
 
     private static final long WAITING_BYTES_MAX = 16L << 20;
@@ -25,7 +28,8 @@ final class CallGate {
     }
 
     /**
-     * Has a call go on once the gate is open, which may be at once and on this thread. It waits while the calls before it are too large.
+     * Has a call go on once the gate is open, which may be at once and on this thread. It waits while the calls before
+     * it are too large.
      *
      * @param fail is called instead if the call cannot wait any longer
      */

@@ -12,8 +12,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes part in the checks by which copies compare themselves, and asks for one when it is due. A snapshot is taken at a check, and
- * stored only if this copy is found right there.
+ * Takes part in the checks by which copies compare themselves, and asks for one when it is due. A snapshot is taken at
+ * a check, and stored only if this copy is found right there.
  */
 @Deterministic
 final class Checks {

@@ -21,13 +21,17 @@ public sealed interface CopyEffect {
     /** Fails the queries that wait for the copy to reach an instance. */
     record FailQueries(Failure why) implements CopyEffect {}
 
-    /** Fails the calls that have waited since before a time for the copy to be {@linkplain CopyMachine#isReady ready}. */
+    /**
+     * Fails the calls that have waited since before a time for the copy to be {@linkplain CopyMachine#isReady ready}.
+     */
     record FailUnsent(long beforeNanos, Failure why) implements CopyEffect {}
 
     /** Says that the copy has applied a log up to an instance. The instance is 0 when another state is being loaded. */
     record Applied(LogId log, long instance) implements CopyEffect {}
 
-    /** Gives an event to the listeners. The event has the position and the time of its command; the time is 0 for none. */
+    /**
+     * Gives an event to the listeners. The event has the position and the time of its command; the time is 0 for none.
+     */
     record Event(LogId log, long instance, int index, long millis, Object event) implements CopyEffect {}
 
     /** Says that events were left out. If anybody listens, {@link CopyMachine#onEventsMissed} takes the reason. */

@@ -43,7 +43,9 @@ final class CopyEntries implements ObjectMachine.Observer {
     private final Rollout rollout;
     private final StateAudit audit;
 
-    /** These fields collect what happens while the application's code runs, when the other parts must not be touched. */
+    /**
+     * These fields collect what happens while the application's code runs, when the other parts must not be touched.
+     */
     private final List<Object> events = new ArrayList<>();
 
     private final List<Thrown> thrown = new ArrayList<>();

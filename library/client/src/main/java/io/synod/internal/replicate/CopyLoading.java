@@ -104,7 +104,9 @@ final class CopyLoading {
         return attempt(RETRY_NANOS);
     }
 
-    /** @throws Failure if the snapshot does not fit, or if an entry that follows it in the checkpoint cannot be applied */
+    /**
+     * @throws Failure if the snapshot does not fit, or if an entry that follows it in the checkpoint cannot be applied
+     */
     LoadStep onFound(SnapshotStore.Found found) {
         parts.schedule().onDiskless(found.areDiskless());
         SnapshotStore.Snapshot newest = found.snapshot();

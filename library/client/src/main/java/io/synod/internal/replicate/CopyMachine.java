@@ -236,7 +236,9 @@ public final class CopyMachine {
         return instance <= loading.restored() ? CopyLoading.missed() : null;
     }
 
-    /** Takes a call that asks for the activation of this process's version. It is answered once that version is active. */
+    /**
+     * Takes a call that asks for the activation of this process's version. It is answered once that version is active.
+     */
     public void requestActivation(long number) {
         String why = parts.status().whyStopped();
         if (why == null) {
@@ -262,7 +264,9 @@ public final class CopyMachine {
         }
     }
 
-    /** Says that the copy will be closed. It leaves a snapshot, so that the next process need not replay the commands. */
+    /**
+     * Says that the copy will be closed. It leaves a snapshot, so that the next process need not replay the commands.
+     */
     public void prepareToClose() {
         long unsavedBytes = parts.schedule().unsavedBytes();
         if (unsavedBytes > 0 && object().bytes() + unsavedBytes <= PARTING_BYTES_MAX) {

@@ -23,7 +23,10 @@ final class CopyProgress {
         return applied;
     }
 
-    /** Returns the log that the copy's state belongs to, as a learner has confirmed it; unknown before anything was applied. */
+    /**
+     * Returns the log that the copy's state belongs to, as a learner has confirmed it; unknown before anything was
+     * applied.
+     */
     LogId log() {
         return log;
     }
@@ -51,7 +54,10 @@ final class CopyProgress {
         return taken;
     }
 
-    /** Returns a future that is completed when the copy has reached the instance. Its value is the instance that the copy has then. */
+    /**
+     * Returns a future that is completed when the copy has reached the instance. Its value is the instance that the
+     * copy has then.
+     */
     CompletableFuture<Long> reached(long instance) {
         CompletableFuture<Long> reached = new CompletableFuture<>();
         synchronized (this) {

@@ -124,7 +124,10 @@ final class CopyWatch {
         checks.askIfDue(now);
     }
 
-    /** A copy only estimates the log's time, and the log may be quiet, so it also asks now and then while there are timers. */
+    /**
+     * A copy only estimates the log's time, and the log may be quiet, so it also asks now and then while there are
+     * timers.
+     */
     private void tickIfDue(long now) {
         long dueMillis = machine.time().timers().nextMillis();
         if (dueMillis == Long.MAX_VALUE || isTicking) {

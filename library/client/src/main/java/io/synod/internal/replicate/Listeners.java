@@ -10,7 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the events of an object to the application's listeners, in their order, on a thread of their own. Thread-safe. */
+/**
+ * Gives the events of an object to the application's listeners, in their order, on a thread of their own. Thread-safe.
+ */
 final class Listeners {
 
     private static final System.Logger log = System.getLogger(Listeners.class.getName());

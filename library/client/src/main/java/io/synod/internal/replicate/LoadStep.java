@@ -15,7 +15,9 @@ public sealed interface LoadStep {
      */
     record Look(long pauseNanos, boolean ofAnyFormat) implements LoadStep {}
 
-    /** After a pause, fetches the newest snapshot, for {@link CopyMachine#onFound} or {@link CopyMachine#onNotFound}. */
+    /**
+     * After a pause, fetches the newest snapshot, for {@link CopyMachine#onFound} or {@link CopyMachine#onNotFound}.
+     */
     record Fetch(long pauseNanos) implements LoadStep {}
 
     /**

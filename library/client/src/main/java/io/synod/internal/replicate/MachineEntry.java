@@ -9,8 +9,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and reads the values of one object in the log. Each has a mark, the object's name, the sender, a number, and a command or a
- * notice. Reading passes over other values, and over those of other objects.
+ * Writes and reads the values of one object in the log. Each has a mark, the object's name, the sender, a number, and a
+ * command or a notice. Reading passes over other values, and over those of other objects.
  */
 @Deterministic
 public final class MachineEntry {

@@ -27,8 +27,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application's object, with all that reflection does to it: it records and runs calls, and reads and writes them and the state in
- * any version that fits. What changes the object is not thread-safe; everything else is.
+ * The application's object, with all that reflection does to it: it records and runs calls, and reads and writes them
+ * and the state in any version that fits. What changes the object is not thread-safe; everything else is.
  */
 public final class ObjectCopy<T> {
 
@@ -168,7 +168,9 @@ public final class ObjectCopy<T> {
                 .asFixedArity().bindTo(self).invokeWithArguments(arguments);
     }
 
-    /** Returns the calls that code makes on the object that it is given. None is run: each returns zero, false or null. */
+    /**
+     * Returns the calls that code makes on the object that it is given. None is run: each returns zero, false or null.
+     */
     public List<Invocation> record(Consumer<? super T> code) {
         List<Invocation> calls = new ArrayList<>();
         code.accept(proxy((method, arguments) -> {

@@ -11,14 +11,17 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deterministic state machine of one copy: the application's object, its active version, its time and timers, and a hash of all
- * outcomes. Copies that were given the same entries are equal, whichever version's code they run. Only {@link #encode},
- * {@link #activeNumber} and the questions about versions are thread-safe, and {@link #query} may run beside other queries.
+ * The deterministic state machine of one copy: the application's object, its active version, its time and timers, and a
+ * hash of all outcomes. Copies that were given the same entries are equal, whichever version's code they run. Only
+ * {@link #encode}, {@link #activeNumber} and the questions about versions are thread-safe, and {@link #query} may run
+ * beside other queries.
  */
 @Deterministic
 public final class ObjectMachine<T> {
 
-    /** This name stands before the generation of a command, and before a notice. Libraries without versions stop at it. */
+    /**
+     * This name stands before the generation of a command, and before a notice. Libraries without versions stop at it.
+     */
     static final String RESERVED = "#";
 
     /** A snapshot begins with this byte. One of an earlier format begins with an even byte. */
@@ -72,7 +75,9 @@ public final class ObjectMachine<T> {
     private @Nullable BoundVersion previous;
     private boolean isDeleted;
 
-    /** Is true if a library without versions has made the state. That matters only until the first version is defined. */
+    /**
+     * Is true if a library without versions has made the state. That matters only until the first version is defined.
+     */
     private volatile boolean hasFormerState;
 
     private long outcomes;
@@ -120,7 +125,10 @@ public final class ObjectMachine<T> {
         return !version.additions().isEmpty() || version.schema().number() != copy.schema().number();
     }
 
-    /** Returns whether this copy has all of the active version's state, which it lacks if its code has removed something. */
+    /**
+     * Returns whether this copy has all of the active version's state, which it lacks if its code has removed
+     * something.
+     */
     public boolean isWhole() {
         return version().isKeptWhole();
     }
@@ -245,7 +253,10 @@ public final class ObjectMachine<T> {
         return copy.detach(operation, queries.run(() -> copy.run(own)));
     }
 
-    /** Returns a hash of a call's outcome that is the same at all copies which have the whole state, with the order of lists. */
+    /**
+     * Returns a hash of a call's outcome that is the same at all copies which have the whole state, with the order of
+     * lists.
+     */
     public long hashOf(Invocation call, CallResult result) {
         Exception failure = result.failure();
         if (failure != null) {
@@ -307,8 +318,8 @@ public final class ObjectMachine<T> {
     }
 
     /**
-     * Makes a version the active one, unless another was activated since a generation. What is new gets its initial values, and the
-     * migration runs.
+     * Makes a version the active one, unless another was activated since a generation. What is new gets its initial
+     * values, and the migration runs.
      *
      * @return whether it did
      * @throws IllegalArgumentException if this process's code cannot run that version
@@ -422,7 +433,8 @@ public final class ObjectMachine<T> {
      * Takes over what {@link #save} wrote, at a copy of any version.
      *
      * @param order draws the order of the elements of unordered sets and maps; null for the stored order
-     * @throws IllegalArgumentException if this process's code cannot run the snapshot's version, or the bytes are damaged
+     * @throws IllegalArgumentException if this process's code cannot run the snapshot's version, or the bytes are
+     *     damaged
      */
     public void restore(byte[] snapshot, @Nullable RandomGenerator order) {
         StateReader in = order == null ? new StateReader(snapshot) : StateReader.shuffling(snapshot, order);
@@ -441,7 +453,10 @@ public final class ObjectMachine<T> {
         queries.execute(() -> copy.restore(version, in));
     }
 
-    /** Takes over a state that describes no version: one of formats 1 and 2, or what an object that writes its own snapshots wrote. */
+    /**
+     * Takes over a state that describes no version: one of formats 1 and 2, or what an object that writes its own
+     * snapshots wrote.
+     */
     public void restoreFormer(byte[] snapshot, @Nullable RandomGenerator order) {
         forget();
         hasFormerState = true;
@@ -469,7 +484,9 @@ public final class ObjectMachine<T> {
         time.clear();
     }
 
-    /** Returns the object's own state in bytes that are the same for equal states, unless it writes its own snapshots. */
+    /**
+     * Returns the object's own state in bytes that are the same for equal states, unless it writes its own snapshots.
+     */
     public byte[] saveCanonical() {
         return queries.run(copy::saveCanonical);
     }

@@ -6,11 +6,17 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.role.Deterministic;
 import org.jspecify.annotations.Nullable;
 
-/** The log's time as an object has it, with the object's timers. It moves with the object's own entries. Not thread-safe. */
+/**
+ * The log's time as an object has it, with the object's timers. It moves with the object's own entries. Not
+ * thread-safe.
+ */
 @Deterministic
 final class ObjectTime {
 
-    /** A time that is earlier by no more than this comes from another leader or from a clock's slight adjustment, and is ignored. */
+    /**
+     * A time that is earlier by no more than this comes from another leader or from a clock's slight adjustment, and is
+     * ignored.
+     */
     private static final long CORRECTION_MILLIS_MIN = 60_000;
 
     private final Timers timers = new Timers();

@@ -24,8 +24,8 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the calls of a replicated object on their way: commands go through the log, and queries run at this process's copy. Thread-safe. A
- * command must not call it.
+ * Sends the calls of a replicated object on their way: commands go through the log, and queries run at this process's
+ * copy. Thread-safe. A command must not call it.
  */
 public final class ReplicatedObject<T> implements AutoCloseable {
 
@@ -311,7 +311,10 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         await(callMachine(CopyMachine::requestActivation));
     }
 
-    /** Adds a listener of events, and returns what removes it. It waits a moment for the copy to know where the log ends now. */
+    /**
+     * Adds a listener of events, and returns what removes it. It waits a moment for the copy to know where the log ends
+     * now.
+     */
     public Runnable listen(Consumer<CopyEffect.Event> listener) {
         Runnable removal = runner.listeners().add(listener);
         runner.present().copy().completeOnTimeout(null, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS).join();
@@ -357,7 +360,10 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         return machine.status().warnings();
     }
 
-    /** Stops this copy, and no other. It first waits up to a second each for commands of {@link Sending#WITH_NEXT}, and for a snapshot. */
+    /**
+     * Stops this copy, and no other. It first waits up to a second each for commands of {@link Sending#WITH_NEXT}, and
+     * for a snapshot.
+     */
     @Override
     public void close() {
         if (closed.getAndSet(true)) {

@@ -8,9 +8,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Decides when a copy whose code is ahead of the active version activates its own. It proposes that version in the log, and activates
- * it if no copy objects in time. A timely objection may stand behind a backlog, so after the wait the copy proposes once more, and reads
- * the log up to that second proposal. The wait is only a courtesy: a copy that objects too late stops at the activation.
+ * Decides when a copy whose code is ahead of the active version activates its own. It proposes that version in the log,
+ * and activates it if no copy objects in time. A timely objection may stand behind a backlog, so after the wait the
+ * copy proposes once more, and reads the log up to that second proposal. The wait is only a courtesy: a copy that
+ * objects too late stops at the activation.
  */
 @Deterministic
 final class Rollout {
@@ -95,7 +96,9 @@ final class Rollout {
         }
     }
 
-    /** Says that the trial of {@link Step#ACTIVATE} has passed, and returns whether the activation is to be submitted. */
+    /**
+     * Says that the trial of {@link Step#ACTIVATE} has passed, and returns whether the activation is to be submitted.
+     */
     boolean onTried(long nowNanos) {
         if (state != State.TRYING) {
             return false;

@@ -20,7 +20,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Stores and loads the snapshots of one replicated object, and the list of its skipped commands. Learners keep them as checkpoints. */
+/**
+ * Stores and loads the snapshots of one replicated object, and the list of its skipped commands. Learners keep them as
+ * checkpoints.
+ */
 public final class SnapshotStore {
 
     private static final String NEW_OBJECT = "synod-new-object";

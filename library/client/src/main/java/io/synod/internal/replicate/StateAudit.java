@@ -5,8 +5,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries, after this process's own commands, whether the state can still be stored and restored. It spends a hundredth of the time at
- * most, and leaves large states to their snapshots. So it follows each command of a test or of a developer's run.
+ * Tries, after this process's own commands, whether the state can still be stored and restored. It spends a hundredth
+ * of the time at most, and leaves large states to their snapshots. So it follows each command of a test or of a
+ * developer's run.
  */
 @Deterministic
 final class StateAudit {

@@ -68,7 +68,9 @@ final class Timers {
         return first;
     }
 
-    /** Follows a time that was set back. The timers that were set by the wrong time keep what was left of their delays. */
+    /**
+     * Follows a time that was set back. The timers that were set by the wrong time keep what was left of their delays.
+     */
     void setBack(long fromMillis, long toMillis) {
         for (Timer timer : List.copyOf(byTime)) {
             if (timer.setMillis > toMillis) {

@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link StateWriter} wrote. Damaged bytes end in {@link IllegalArgumentException}. Not for several threads. */
+/**
+ * Reads what {@link StateWriter} wrote. Damaged bytes end in {@link IllegalArgumentException}. Not for several threads.
+ */
 public final class StateReader {
 
     private static final int FORMER_BITS = 9;
@@ -47,7 +49,10 @@ public final class StateReader {
         this(bytes, 0, bytes.length);
     }
 
-    /** Returns a reader that fills unordered sets and maps in an order drawn from {@code order}, as another process may have them. */
+    /**
+     * Returns a reader that fills unordered sets and maps in an order drawn from {@code order}, as another process may
+     * have them.
+     */
     public static StateReader shuffling(byte[] bytes, RandomGenerator order) {
         return new StateReader(bytes, 0, bytes.length, order);
     }
@@ -201,7 +206,10 @@ public final class StateReader {
         return readByte() != 0;
     }
 
-    /** Reads the byte before a record or an object, which has this layout in this process; returns 0 if the value is null. */
+    /**
+     * Reads the byte before a record or an object, which has this layout in this process; returns 0 if the value is
+     * null.
+     */
     int readHead(int layout) {
         int head = readByte();
         layouts += (head & StateWriter.COUNTS_IN_LAYOUT) == 0 ? 0 : Integer.toUnsignedLong(layout);
@@ -239,7 +247,10 @@ public final class StateReader {
         }
     }
 
-    /** Returns how many removed elements a hash table is to have held, because they change its order too; 0 unless this reader shuffles. */
+    /**
+     * Returns how many removed elements a hash table is to have held, because they change its order too; 0 unless this
+     * reader shuffles.
+     */
     int formerElements() {
         return order == null ? 0 : 1 << order.nextInt(FORMER_BITS);
     }
