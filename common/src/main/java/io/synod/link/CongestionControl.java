@@ -70,6 +70,12 @@ final class CongestionControl {
      */
     private static final long BATCH_NANOS = 3_000_000;
 
+    /** A backlog that takes this long to send keeps the link busy even while a role waits for a lost answer. */
+    private static final long BACKLOG_NANOS = 500_000_000;
+
+    /** A leader keeps one backlog undecided, so an acceptor that is needed for a quorum does not count as lagging. */
+    private static final int LAG_BACKLOGS = 4;
+
     /**
      * The assumed bandwidth (8 Gbit/s), used to estimate how many bytes a path can hold. The estimate is this rate
      * times the round trip, and does not include the receiver's buffer.
@@ -125,7 +131,23 @@ final class CongestionControl {
      */
     int batchBytes() {
         double share = Math.min(1, (double) BATCH_NANOS / Math.max(1, roundTrip.smoothedNanos()));
-        return Math.max(WINDOW_BYTES_MIN, (int) (window * share));
+        return (int) Math.max(Math.min(WINDOW_BYTES_MIN, window), window * share);
+    }
+
+    /**
+     * Returns the number of bytes that the link sends in {@code BACKLOG_NANOS}, but at least two windows, so that the
+     * window can be filled and can grow.
+     */
+    int backlogBytes() {
+        return (int) (window * Math.max(2, (double) BACKLOG_NANOS / Math.max(1, roundTrip.smoothedNanos())));
+    }
+
+    /**
+     * Returns how many bytes must wait for the link before the peer counts as lagging. There is no such limit during
+     * slow start, because the window then says little about the path.
+     */
+    long lagBytes() {
+        return slowStart ? Long.MAX_VALUE : (long) LAG_BACKLOGS * backlogBytes();
     }
 
     /** Estimates how long it takes to send the given number of bytes. */
@@ -199,7 +221,9 @@ final class CongestionControl {
             peakSeenNanos = nowNanos;
         }
         boolean wasFull = nowNanos - FULL_NANOS <= reducedNanos;
-        slowStart &= queueNanos <= Math.max(QUEUE_NANOS, roundTrip.minNanos() / 8);
+        // Slow start ends at half the usual threshold, because the queue has grown for another round trip by the time
+        // that the sender learns of it.
+        slowStart &= 2 * queueNanos <= Math.max(QUEUE_NANOS, roundTrip.minNanos() / 8);
         // A short queueing delay may just come from a busy host. It counts as congestion only if a recent loss has
         // shown that the path is full.
         if (queueNanos > (wasFull ? QUEUE_NANOS : LONG_QUEUE_NANOS)) {
@@ -215,8 +239,8 @@ final class CongestionControl {
         // Limit the window to the bytes that the receiver's buffer and the path can hold. Without pacing, only the
         // buffer counts: the whole window arrives as one burst, perhaps while the receiver waits for its disk.
         long held = bufferBytes * 3L / 4 + (paces() ? roundTrip.minNanos() * PATH_BYTES_PER_NANO : 0);
-        window = Math.max(bytesMin,
-                Math.min(window, (double) Math.min(held, (long) LinkFragment.SPAN_MAX * chunkBytes)));
+        long bytesMax = Math.max(bytesMin, Math.min(held, (long) LinkFragment.SPAN_MAX * chunkBytes));
+        window = Math.min(window, (double) bytesMax);
     }
 
     /**
@@ -238,7 +262,10 @@ final class CongestionControl {
         double kept = lossShare > LOSS_SHARE_MAX ? KEPT_MIN : Math.max(KEPT_MIN, unqueued);
         if (kept < 1 && sentNanos > reducedNanos) {
             fullWindow = window;
-            window = Math.max(bytesMin, window * kept);
+            // On a slow line even the usual minimum can overflow the router's queue, above all if several peers share
+            // the line. A long queueing delay tells such a line from a quick line that loses datagrams at random.
+            double least = queueNanos > LONG_QUEUE_NANOS ? 2.0 * chunkBytes : Math.min(window, bytesMin);
+            window = Math.max(least, window * kept);
             slowStart = false;
             reducedNanos = nowNanos;
         }

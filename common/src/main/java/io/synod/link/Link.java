@@ -184,6 +184,11 @@ public final class Link implements LinkState {
         return sender.control().batchBytes();
     }
 
+    @Override
+    public int backlogBytes() {
+        return sender.backlogBytes();
+    }
+
     /** Returns whether the round trip takes less than a millisecond, or is not measured yet. */
     public boolean isShort() {
         return !sender.control().paces();
@@ -202,6 +207,11 @@ public final class Link implements LinkState {
     @Override
     public boolean carries(long sentNanos, long nowNanos) {
         return sender.carries(sentNanos, nowNanos);
+    }
+
+    @Override
+    public boolean isStalled(long nowNanos) {
+        return sender.isStalled(nowNanos);
     }
 
     @Override

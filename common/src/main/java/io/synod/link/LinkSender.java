@@ -92,6 +92,10 @@ final class LinkSender {
     private long bytesInFlight;
     private long bytesSinceUrgent;
     private int probes;
+
+    /** Whether several probes in a row have had no answer. Only an acknowledgement clears the flag. */
+    private boolean silent;
+
     private long sentNanos;
 
     /**
@@ -120,11 +124,16 @@ final class LinkSender {
         return control;
     }
 
+    /** See {@link LinkState#backlogBytes}. The rate that was measured before the peer fell silent does not count. */
+    int backlogBytes() {
+        return silent ? pool.chunkBytes : control.backlogBytes();
+    }
+
     void add(MessageKey key, Message message, long nowNanos) {
         if (queue.isEmpty()) {
             progressNanos = nowNanos;
         }
-        queue.add(key, message, nowNanos);
+        queue.add(key, message, control.lagBytes(), nowNanos);
     }
 
     void onAcknowledgement(Acknowledgement answer, long nowNanos) {
@@ -148,6 +157,7 @@ final class LinkSender {
         }
         if (fragments > 0) {
             probes = 0;
+            silent = false;
             progressNanos = nowNanos;
             control.onAcknowledged(fragments, bytesBefore - bytesInFlight, answer.bufferBytes(), nowNanos);
         }
@@ -213,6 +223,7 @@ final class LinkSender {
         Sent first = first(flight);
         if (first != null && nowNanos >= probeNanos(nowNanos)) {
             probes++;
+            silent |= probes > UNDOUBLED_PROBES;
             land(flight.removeFirst());
             send(first, true, out, nowNanos);
         }

@@ -52,6 +52,8 @@ final class SendQueue {
 
     private final Set<MessageKey> keys = new LinkedHashSet<>();
     private long bytes;
+    /** The size of the accepts of which no fragment was sent yet. */
+    private long waitingAcceptBytes;
     private long end;
 
     SendQueue(LinkPool pool, boolean forClient) {
@@ -60,9 +62,13 @@ final class SendQueue {
         this.end = pool.firstNumber();
     }
 
-    /** Adds a message, unless an identical message is already queued or there is no room. */
-    void add(MessageKey key, Message message, long nowNanos) {
-        if (isFull(key, nowNanos)) {
+    /**
+     * Adds a message, unless an identical message is already queued or there is no room.
+     *
+     * @param acceptBytesMax an accept is dropped if accepts of this many bytes wait for their first transmission
+     */
+    void add(MessageKey key, Message message, long acceptBytesMax, long nowNanos) {
+        if (isFull(key, acceptBytesMax, nowNanos)) {
             pool.counters.messagesGivenUp(1);
         } else if (keys.add(key)) {
             EncodedMessage encoded = EncodedMessage.of(message);
@@ -71,19 +77,24 @@ final class SendQueue {
             all.add(queued);
             unsent.add(queued);
             end += fragments;
+            waitingAcceptBytes += acceptBytes(queued);
             bytes += cost(queued);
             pool.queued(forClient, fragments, cost(queued));
         }
     }
 
-    private boolean isFull(MessageKey key, long nowNanos) {
+    private boolean isFull(MessageKey key, long acceptBytesMax, long nowNanos) {
         if (forClient && bytes >= CLIENT_BYTES_MIN && !pool.mayQueueForClient()) {
             return true;
         }
         // Drop accepts for a lagging acceptor, so that it has no long backlog to work through when a quorum needs its
         // vote.
-        return bytes >= BYTES_MAX
-                || key.type() == MessageType.ACCEPT && bytes >= LAG_BYTES && hasAnyOf(nowNanos - LAG_NANOS);
+        boolean lags = waitingAcceptBytes >= acceptBytesMax || bytes >= LAG_BYTES && hasAnyOf(nowNanos - LAG_NANOS);
+        return bytes >= BYTES_MAX || key.type() == MessageType.ACCEPT && lags;
+    }
+
+    private static int acceptBytes(Queued queued) {
+        return queued.key.type() == MessageType.ACCEPT ? queued.message.length() : 0;
     }
 
     private static long cost(Queued queued) {
@@ -96,6 +107,9 @@ final class SendQueue {
      */
     Queued send(long number) {
         Queued first = unsent.getFirst();
+        if (number == first.first) {
+            waitingAcceptBytes -= acceptBytes(first);
+        }
         if (number + 1 == first.end) {
             unsent.removeFirst();
         }
@@ -116,6 +130,7 @@ final class SendQueue {
     void clear() {
         pool.counters.messagesGivenUp(all.size());
         unsent.clear();
+        waitingAcceptBytes = 0;
         removeBelow(end);
     }
 

@@ -16,12 +16,22 @@ public interface LinkState {
         }
 
         @Override
+        public int backlogBytes() {
+            return Integer.MAX_VALUE;
+        }
+
+        @Override
         public long nanosFor(long bytes, long nowNanos) {
             return 0;
         }
 
         @Override
         public boolean carries(long sentNanos, long nowNanos) {
+            return false;
+        }
+
+        @Override
+        public boolean isStalled(long nowNanos) {
             return false;
         }
 
@@ -37,6 +47,9 @@ public interface LinkState {
     /** How many bytes the link's window lets through in a few milliseconds. A batch should be no larger. */
     int batchBytes();
 
+    /** How many bytes keep the link busy for a good while. To queue more bytes than that only adds delay. */
+    int backlogBytes();
+
     /**
      * Returns roughly how long it takes to send {@code bytes} bytes to the peer; 0 before a round trip was measured, or
      * if the peer is silent.
@@ -48,6 +61,9 @@ public interface LinkState {
      * peer has stopped acknowledging.
      */
     boolean carries(long sentNanos, long nowNanos);
+
+    /** Returns whether messages are queued for the peer, but the peer has acknowledged nothing for some time. */
+    boolean isStalled(long nowNanos);
 
     /** Returns whether a message from the peer has partly arrived, and a fragment has arrived recently. */
     boolean isReceiving(long nowNanos);

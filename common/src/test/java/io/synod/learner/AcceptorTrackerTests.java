@@ -156,12 +156,22 @@ class AcceptorTrackerTests {
         }
 
         @Override
+        public int backlogBytes() {
+            return Integer.MAX_VALUE;
+        }
+
+        @Override
         public long nanosFor(long bytes, long nowNanos) {
             return 0;
         }
 
         @Override
         public boolean carries(long sentNanos, long nowNanos) {
+            return false;
+        }
+
+        @Override
+        public boolean isStalled(long nowNanos) {
             return false;
         }
 
