@@ -8,8 +8,11 @@ import io.synod.protocol.message.AcceptRefused;
 import io.synod.protocol.message.Accepted;
 import io.synod.role.Effects;
 import io.synod.role.Invariant;
+import io.synod.role.LinkState;
 import io.synod.role.Links;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.ToIntFunction;
 
 /**
  * Runs phase 2 for one leadership. This class counts votes, and limits the number and the total size of the proposals
@@ -33,6 +36,8 @@ final class Pipeline {
 
     private final List<NodeId> acceptorNodes;
     private final int datagramShare;
+    /** The work space of {@link #ofQuorum}, with one element for each acceptor. */
+    private final int[] limitsOfLinks;
 
     private Links links = Links.NONE;
     private Ballot ballot = Ballot.NONE;
@@ -57,11 +62,13 @@ final class Pipeline {
         this.retransmission = new Retransmission(settings, slots, window);
         this.acceptorNodes = settings.layout().acceptorNodes();
         this.datagramShare = settings.batching().batchBytesMax();
+        this.limitsOfLinks = new int[acceptorNodes.size()];
     }
 
     /**
      * Sets the node's {@link Links}, which carry messages to peers and resend lost fragments. If links are used, each
-     * link controls congestion on the way to its acceptor. The pipeline's window then only bounds memory.
+     * link controls congestion on the way to its acceptor. The pipeline then only bounds memory and the backlog of
+     * the links.
      */
     void useLinks(Links newLinks) {
         links = newLinks;
@@ -69,16 +76,22 @@ final class Pipeline {
     }
 
     /**
-     * Returns the current size limit, in bytes, for a batch with more than one value. The size is determined by the
-     * fastest link to an acceptor, so an acceptor that is down does not make batches smaller. An acceptor on the
-     * leader's own node needs no link, so it allows the largest size.
+     * Returns the current size limit, in bytes, for a batch with more than one value. A decision waits for the slowest
+     * acceptor of the quickest phase-2 quorum, so the link to that acceptor sets the size. An acceptor that is down
+     * does not make batches smaller, and an acceptor on the leader's own node does not make them larger.
      */
     int batchBytes() {
-        int bytes = datagramShare;
-        for (int i = 0; i < acceptorNodes.size(); i++) {
-            bytes = Math.max(bytes, links.batchBytes(acceptorNodes.get(i), datagramShare));
+        int bytes = links.areUsed() ? Math.min(ofQuorum(LinkState::batchBytes), Links.BATCH_BYTES_MAX) : 0;
+        return Math.max(datagramShare, bytes);
+    }
+
+    /** Returns the highest limit that the links to a phase-2 quorum of acceptors all allow. */
+    private int ofQuorum(ToIntFunction<LinkState> limit) {
+        for (int i = 0; i < limitsOfLinks.length; i++) {
+            limitsOfLinks[i] = limit.applyAsInt(links.to(acceptorNodes.get(i)));
         }
-        return bytes;
+        Arrays.sort(limitsOfLinks);
+        return limitsOfLinks[limitsOfLinks.length - phase2];
     }
 
     /** Begins a leadership whose first proposal goes into the instance {@code first}. */
@@ -133,7 +146,10 @@ final class Pipeline {
             return false;
         }
         if (links.areUsed()) {
-            return undecidedBytes < limits.bytesMax() && inFlight < limits.instancesMax();
+            // Values that the links cannot carry soon stay in the queue, where a change of leader does not make
+            // acceptors report them. A second batch is always allowed, so that no link idles while votes come back.
+            boolean linksHaveRoom = undecided == 1 || undecidedBytes < ofQuorum(LinkState::backlogBytes);
+            return linksHaveRoom && undecidedBytes < limits.bytesMax() && inFlight < limits.instancesMax();
         }
         boolean room = undecided < window.instances(limits.instancesMax())
                 && undecidedBytes + bytes <= window.bytes()

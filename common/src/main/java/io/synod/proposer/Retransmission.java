@@ -195,7 +195,7 @@ final class Retransmission {
     private void repairGaps(int acceptor, long nowNanos, Effects out) {
         long patienceNanos = timers[acceptor].srttNanos() / 2;
         int budget = RESEND_INSTANCES_MAX;
-        for (long i = firstWaiting(acceptor); i <= answeredInstances[acceptor] && budget > 0; i++) {
+        for (long i = firstToRepeat(acceptor, nowNanos); i <= answeredInstances[acceptor] && budget > 0; i++) {
             Slot slot = slots.at(i);
             if (isWaiting(slot, acceptor)
                     && slot.stamps[acceptor] < answeredStamps[acceptor]
@@ -211,7 +211,7 @@ final class Retransmission {
     }
 
     private void onTimer(int acceptor, long nowNanos, Effects out) {
-        long first = firstWaiting(acceptor);
+        long first = firstToRepeat(acceptor, nowNanos);
         if (first == slots.next()) {
             timers[acceptor].disarm();
             return;
@@ -265,6 +265,20 @@ final class Retransmission {
         retransmissions++;
         timers[acceptor].arm(nowNanos);
         out.send(acceptors.get(acceptor), accept);
+    }
+
+    /**
+     * Returns the instance at which repeats to an acceptor begin. Decided instances are passed over while a decision
+     * is overdue and lacks this acceptor's vote, because their accepts would take the room in the acceptor's link.
+     */
+    private long firstToRepeat(int acceptor, long nowNanos) {
+        if (links.areUsed() && slots.base() < slots.next()) {
+            Slot oldest = slots.at(slots.base());
+            if (isWaiting(oldest, acceptor) && nowNanos - oldest.firstSentNanos >= retryNanosMax) {
+                return slots.base();
+            }
+        }
+        return firstWaiting(acceptor);
     }
 
     /**
