@@ -16,6 +16,7 @@ import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.PromisePage;
 import io.synod.protocol.message.Repropose;
 import io.synod.role.Effects;
+import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * heartbeats. The object is reused each time the proposer is elected.
  */
 final class Leadership {
+
+    /** A batch of submitted values that was proposed in an instance. */
+    private record Proposed(long instance, int values) {}
 
     private final ProposerSettings settings;
     private final ProposerRules rules;
@@ -59,6 +63,8 @@ final class Leadership {
     /** When the next batch is due, if the leader is holding it back to collect values from more clients. */
     private long batchDueNanos = Time.NO_DEADLINE;
     private long valuesProposed;
+    /** The batches of submitted values above the pipeline's watermark, oldest first. The window bounds their number. */
+    private final ArrayDeque<Proposed> undecided = new ArrayDeque<>();
     /** The memberships that were proposed and are not known to be decided, by instance. */
     private final TreeMap<Long, LogEntry.Members> changes = new TreeMap<>();
     /** The membership that is to be proposed next; null if there is none. */
@@ -142,6 +148,7 @@ final class Leadership {
     /** Ends the leadership, and forgets the proposals in flight. */
     void end() {
         pipeline.end();
+        undecided.clear();
         reproposals.end();
         if (former != null) {
             former.end();
@@ -244,6 +251,9 @@ final class Leadership {
      */
     void onRound(LogId logId, PhaseOne phaseOne, long watermark, long nowNanos, Effects out) {
         batchDueNanos = Time.NO_DEADLINE;
+        while (!undecided.isEmpty() && undecided.getFirst().instance() <= pipeline.watermark()) {
+            queue.onDecided(undecided.removeFirst().values(), nowNanos);
+        }
         if (!recovered) {
             recover(phaseOne, nowNanos, out);
         }
@@ -326,6 +336,7 @@ final class Leadership {
             }
             SubmitQueue.Batch batch = queue.take(batchBytesMax, stamp(nowNanos));
             valuesProposed += batch.values();
+            undecided.add(new Proposed(pipeline.next(), batch.values()));
             propose(phaseOne, batch.bytes(), nowNanos, out);
         }
         fill(phaseOne, fillThrough, nowNanos, out);

@@ -18,10 +18,11 @@ import org.jspecify.annotations.Nullable;
  * entries and in bytes. The queue checks the structure of a submit, but not the contents of its values. A submit is
  * queued or refused as a whole.
  *
- * <p>If a client repeats a value within a few seconds, the same leader does not queue the value again. No value is lost
- * that way: either this leader gets the first copy decided, or it stops leading and the client sends the value to the
- * next leader. The queue recognizes a repeated value by its session and number. Comparing whole blocks of values would
- * not work, because a client may group its values into different blocks when it sends them again.
+ * <p>If a client repeats a value that is undecided, or was decided a moment ago, the same leader does not queue the
+ * value again. No value is lost that way: either this leader gets the first copy decided, or it stops leading and the
+ * client sends the value to the next leader. The queue recognizes a repeated value by its session and number. Comparing
+ * whole blocks of values would not work, because a client may group its values into different blocks when it sends them
+ * again.
  */
 final class SubmitQueue {
 
@@ -222,6 +223,7 @@ final class SubmitQueue {
             Pending pending = judged.get(i);
             queue.addLast(pending);
             values += pending.count;
+            taken.onQueued(pending.count);
             LogEntry.Values block = pending.block;
             if (block != null) {
                 taken.add(block.session(), block.firstNumber(), block.endNumber());
@@ -301,9 +303,15 @@ final class SubmitQueue {
         return spacing.intervalNanos(queue.size());
     }
 
+    /** Records that the oldest undecided batch from {@link #take} is decided. The batch has {@code count} values. */
+    void onDecided(int count, long nowNanos) {
+        taken.onDecided(count, nowNanos);
+    }
+
     /** Forgets which values were queued recently, because a leadership begins or ends. */
     void forgetTaken() {
         taken.clear();
+        taken.onQueued(values);
     }
 
     /**

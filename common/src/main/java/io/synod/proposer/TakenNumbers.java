@@ -5,9 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Remembers, by session and number, which values the leader has taken into its queue in the last few seconds. If a
- * client resends one of these values prematurely, the leader need not propose it twice. The memory can be bounded,
- * because forgetting is harmless: a forgotten value may be proposed twice, but learners still deliver it only once.
+ * Remembers, by session and number, which values the leader has taken into its queue. A value is remembered until a
+ * few seconds after its decision, however long that decision takes. If a client resends one of these values
+ * prematurely, the leader need not propose it twice. The memory can be bounded, because forgetting is safe: a forgotten
+ * value may be proposed twice, but learners still deliver it only once.
  *
  * <p>Forgetting is also necessary, because a value must sometimes be proposed twice. If a value is decided before an
  * earlier value of its session, learners buffer it, or drop it if they have no room (rule S8). The client then resends
@@ -16,15 +17,22 @@ import java.util.Map;
 final class TakenNumbers {
 
     /**
-     * A value's number is remembered at least this long, and less than three times as long. For comparison, a client
-     * waits at most a second before it sends a value again.
+     * A value's number is remembered at least this long after the value's decision, because a copy may still be on its
+     * way. For comparison, a client waits at most a second before it sends a value again.
      */
     static final long REMEMBERED_NANOS = 2_000_000_000L;
 
     private final int sessionsMax;
     private Map<SessionId, NumberRanges> newer;
     private Map<SessionId, NumberRanges> older;
-    private long turnNanos = Long.MIN_VALUE;
+
+    /** How many values were queued before {@link #newer} was begun, and are not decided yet. */
+    private long olderUndecided;
+    private long undecided;
+
+    /** When {@link #newer} was begun, or when a value that was queued before then was last decided. */
+    private long olderNanos = Time.NEVER;
+    private long decidedNanos = Time.NEVER;
 
     /**
      * @param sessionsMax how many sessions are remembered; the least recently used session is forgotten first
@@ -46,13 +54,29 @@ final class TakenNumbers {
 
     /** Forgets the numbers that have been remembered for long enough ({@link #REMEMBERED_NANOS}). */
     void advance(long nowNanos) {
-        if (turnNanos != Long.MIN_VALUE && nowNanos - turnNanos < REMEMBERED_NANOS) {
+        if (olderUndecided > 0 || Time.within(olderNanos, nowNanos, REMEMBERED_NANOS)) {
             return;
         }
-        boolean oldToo = turnNanos == Long.MIN_VALUE || nowNanos - turnNanos >= 2 * REMEMBERED_NANOS;
-        older = oldToo ? newMap() : newer;
+        boolean newerToo = undecided == 0 && !Time.within(decidedNanos, nowNanos, REMEMBERED_NANOS);
+        older = newerToo ? newMap() : newer;
         newer = newMap();
-        turnNanos = nowNanos;
+        olderUndecided = undecided;
+        olderNanos = nowNanos;
+    }
+
+    /** Counts values that were queued. An entry without values counts as one value. */
+    void onQueued(long values) {
+        undecided += values;
+    }
+
+    /** Counts values that were decided. Values must be reported in the order in which they were queued. */
+    void onDecided(long values, long nowNanos) {
+        if (olderUndecided > 0) {
+            olderUndecided = Math.max(0, olderUndecided - values);
+            olderNanos = nowNanos;
+        }
+        undecided -= values;
+        decidedNanos = nowNanos;
     }
 
     void add(SessionId session, long first, long end) {
@@ -90,7 +114,10 @@ final class TakenNumbers {
         return free;
     }
 
+    /** Forgets all numbers, and all counts of values. */
     void clear() {
+        olderUndecided = 0;
+        undecided = 0;
         newer.clear();
         older.clear();
     }

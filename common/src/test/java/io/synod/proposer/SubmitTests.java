@@ -249,14 +249,48 @@ class SubmitTests {
     void L1_whatIsSentAgainAfterAWhileIsTakenAgain() {
         SubmitQueue queue =
                 new SubmitQueue(ProposerSettings.Batching.DEFAULT, new ProposerSettings.Queue(1_000, 1 << 20, 2));
-        queue.offer(1, block(SESSION, 1, 4, 4), true, 0);
-        queue.offer(1, block(SESSION, 5, 4, 4), true, TakenNumbers.REMEMBERED_NANOS);
-        queue.offer(1, block(SESSION, 1, 8, 4), true, 2 * TakenNumbers.REMEMBERED_NANOS - 1);
-        assertThat(queue.values()).isEqualTo(8);
-        queue.offer(1, block(SESSION, 1, 8, 4), true, 2 * TakenNumbers.REMEMBERED_NANOS);
-        assertThat(queue.values()).as("the older half is forgotten").isEqualTo(12);
-        queue.offer(1, block(SESSION, 1, 8, 4), true, 9 * TakenNumbers.REMEMBERED_NANOS);
-        assertThat(queue.values()).as("all of it is").isEqualTo(20);
+        assertThat(takeAndDecide(queue, block(SESSION, 1, 2, 4), 0)).isEqualTo(2);
+        assertThat(takeAndDecide(queue, block(SESSION, 1, 4, 4), TakenNumbers.REMEMBERED_NANOS - 1)).isEqualTo(2);
+        assertThat(takeAndDecide(queue, block(SESSION, 5, 2, 4), TakenNumbers.REMEMBERED_NANOS)).isEqualTo(2);
+        assertThat(takeAndDecide(queue, block(SESSION, 1, 8, 4), 2 * TakenNumbers.REMEMBERED_NANOS - 1))
+                .isEqualTo(2);
+        assertThat(takeAndDecide(queue, block(SESSION, 1, 8, 4), 2 * TakenNumbers.REMEMBERED_NANOS))
+                .as("the older half is forgotten").isEqualTo(4);
+        assertThat(takeAndDecide(queue, block(SESSION, 1, 8, 4), 9 * TakenNumbers.REMEMBERED_NANOS))
+                .as("all of it is").isEqualTo(8);
+    }
+
+    /** Offers a block, decides what the queue has taken of it, and returns the number of those values. */
+    private static int takeAndDecide(SubmitQueue queue, Bytes block, long nowNanos) {
+        queue.offer(1, block, true, nowNanos);
+        if (queue.isEmpty()) {
+            return 0;
+        }
+        int values = queue.take(1 << 10, LogEntry.Timestamp.NONE).values();
+        queue.onDecided(values, nowNanos);
+        return values;
+    }
+
+    @Test
+    void aValueIsNotProposedAgainUntilAWhileAfterItsDecision() {
+        ProposerRig rig = ProposerRig.leader(three());
+        long before = rig.proposer.view(rig.now).counters().valuesProposed();
+        resendFor(rig, 20);
+        rig.everybodyAccepts();
+        resendFor(rig, 1);
+        assertThat(rig.proposer.view(rig.now).counters().valuesProposed()).isEqualTo(before + 3);
+
+        resendFor(rig, 4);
+
+        assertThat(rig.proposer.view(rig.now).counters().valuesProposed()).isEqualTo(before + 6);
+    }
+
+    private static void resendFor(ProposerRig rig, int seconds) {
+        for (int attempt = 1; attempt <= 10 * seconds; attempt++) {
+            rig.submit(attempt, block(1, 3));
+            rig.beacons(rig.ballot(), 0);
+            rig.pass(100 * MILLI);
+        }
     }
 
     @Test
