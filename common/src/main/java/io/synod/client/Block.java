@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 /** A block of values with consecutive numbers. It is encoded once, and every send uses the same bytes. */
 final class Block {
 
+    /** The value of {@link #timedFromNanos} if the block's decision says nothing about the round trip. */
+    static final long NOT_TIMED = Long.MIN_VALUE;
+
     final int lane;
     final long firstSerial;
     final long firstNumber;
@@ -29,6 +32,12 @@ final class Block {
     long firstAttempt;
     long lastAttempt;
     long lastSentNanos;
+
+    /** The time of the send that the block's decision is taken to answer, or {@link #NOT_TIMED}. */
+    long timedFromNanos = NOT_TIMED;
+
+    /** The value of {@link ProposerChoice#moves} at the last send. */
+    long moves;
 
     /** The id of the proposer that the block was last sent to. */
     int proposer;

@@ -264,6 +264,7 @@ final class Lane {
             return;
         }
         closeIfHeadIsRejected(nowNanos);
+        proposers.onRound(nowNanos);
         waitForLink(nowNanos);
         boolean timedOut = timer.isDue(nowNanos);
         if (timedOut) {

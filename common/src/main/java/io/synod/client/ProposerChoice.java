@@ -23,12 +23,22 @@ import java.util.Arrays;
  */
 final class ProposerChoice {
 
-    private static final long AVOID_NANOS = 1_000_000_000L;
+    private static final long AVOID_NANOS_MIN = 1_000_000_000L;
+    private static final long AVOID_NANOS_MAX = 16_000_000_000L;
+
+    /**
+     * How long the client stays with a proposer that acknowledges blocks and forwards them, while nothing is delivered.
+     * Such a proposer may hear the leader without being able to reach it.
+     */
+    private static final long FORWARDING_NANOS_MAX = 3_000_000_000L;
+
     private static final int NO_LEADER = -1;
 
     private ClusterLayout layout;
     private final long leaderTimeoutNanos;
     private final long[] avoidUntilNanos;
+    /** By proposer: for how long it was avoided the last time. */
+    private final long[] avoidNanos = new long[Ids.MAX + 1];
     private int current;
     private int leader = NO_LEADER;
     private Ballot leaderBallot = Ballot.NONE;
@@ -61,6 +71,10 @@ final class ProposerChoice {
 
     void useLinks(Links newLinks) {
         links = newLinks;
+    }
+
+    boolean usesLinks() {
+        return links.areUsed();
     }
 
     /**
@@ -195,13 +209,38 @@ final class ProposerChoice {
         }
     }
 
+    /** Chooses another proposer if the current proposer has stopped acknowledging what its link carries. */
+    void onRound(long nowNanos) {
+        if (isLinkMeasured() && links.to(node()).isStalled(nowNanos)) {
+            leaveIfSilent(0, nowNanos);
+        }
+    }
+
     /** Handles a resend timeout. Chooses another proposer if the current proposer has been silent for long enough. */
     void onTimeout(long nowNanos, long timeoutNanos) {
+        // Over a link, a proposer that acknowledges has the client's blocks, so the cluster is probably just slow.
+        // Another proposer would forward the same blocks to the same leader, over the lines that are the bottleneck.
+        if (!isLinkMeasured()) {
+            leaveIfSilent(3 * timeoutNanos, nowNanos);
+        } else if (current != leader) {
+            leaveIfSilent(FORWARDING_NANOS_MAX, nowNanos);
+        }
+    }
+
+    /** Without a measured round trip, a link cannot tell a silent proposer from a distant one. */
+    private boolean isLinkMeasured() {
+        return links.to(node()).timeoutNanos() > 0;
+    }
+
+    private void leaveIfSilent(long patienceNanos, long nowNanos) {
         if (layout.proposerIds().count() == 1
-                || nowNanos - answeredNanos < Math.max(leaderTimeoutNanos / 2, 3 * timeoutNanos)) {
+                || nowNanos - answeredNanos < Math.max(leaderTimeoutNanos / 2, patienceNanos)) {
             return;
         }
-        avoidUntilNanos[current] = nowNanos + AVOID_NANOS;
+        // Each return to an unreachable leader interrupts the client's values, so the returns become rarer.
+        boolean again = nowNanos - avoidUntilNanos[current] < AVOID_NANOS_MAX;
+        avoidNanos[current] = Math.clamp(again ? 2 * avoidNanos[current] : 0, AVOID_NANOS_MIN, AVOID_NANOS_MAX);
+        avoidUntilNanos[current] = nowNanos + avoidNanos[current];
         boolean toLeader = leader != NO_LEADER && leader != current && nowNanos >= avoidUntilNanos[leader];
         moveTo(toLeader ? leader : next(), nowNanos);
     }

@@ -21,7 +21,7 @@ final class ResendTimeout {
         this.nanosMax = nanosMax;
     }
 
-    /** Records the time from a block's send to its delivery. Only blocks that were never resent are measured. */
+    /** Records the time from a block's send to its delivery. */
     void onSample(long rttNanos) {
         roundTrip.onSample(rttNanos);
     }

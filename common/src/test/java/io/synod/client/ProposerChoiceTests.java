@@ -3,11 +3,64 @@ package io.synod.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.protocol.ClusterLayout;
+import io.synod.role.ScriptedLink;
 import org.junit.jupiter.api.Test;
 
 class ProposerChoiceTests {
 
     private static final long SECOND = 1_000_000_000L;
+
+    private final ScriptedLink toLeader = new ScriptedLink();
+
+    /** Returns a choice whose links are in use, and which sends to the leader, proposer 0. */
+    private ProposerChoice atTheLeader() {
+        ProposerChoice choice = new ProposerChoice(new ClusterLayout(3, 3, 1, false), 0, SECOND / 5);
+        choice.useLinks(ScriptedLink.links(node -> node.id() == 0 ? toLeader : new ScriptedLink()));
+        choice.onStart(0);
+        choice.onHint(0, 0, 0);
+        return choice;
+    }
+
+    @Test
+    void aLeaderIsLeftOnlyWhenItStopsAcknowledging() {
+        ProposerChoice choice = atTheLeader();
+        choice.onRound(60 * SECOND);
+        choice.onTimeout(60 * SECOND, SECOND / 10);
+        assertThat(choice.current()).isZero();
+
+        toLeader.stalled = true;
+        choice.onRound(60 * SECOND);
+
+        assertThat(choice.current()).isEqualTo(1);
+    }
+
+    @Test
+    void aProposerThatForwardsInVainIsLeftAfterThreeSeconds() {
+        ProposerChoice choice = atTheLeader();
+        toLeader.stalled = true;
+        choice.onRound(SECOND);
+
+        choice.onTimeout(4 * SECOND - 1, SECOND / 10);
+        assertThat(choice.current()).isEqualTo(1);
+        choice.onTimeout(4 * SECOND, SECOND / 10);
+        assertThat(choice.current()).isNotEqualTo(1);
+    }
+
+    @Test
+    void anUnreachableLeaderIsAvoidedTwiceAsLongEachTimeUpToALimit() {
+        ProposerChoice choice = atTheLeader();
+        toLeader.stalled = true;
+        long now = 0;
+        for (int seconds : new int[] {1, 2, 4, 8, 16, 16}) {
+            now += SECOND;
+            choice.onRound(now);
+            now += seconds * SECOND;
+            choice.onHint(1, 0, now - 1);
+            assertThat(choice.current()).isEqualTo(1);
+            choice.onHint(1, 0, now);
+            assertThat(choice.current()).isZero();
+        }
+    }
 
     @Test
     void aLeaderThatHasLeftTheClusterIsNotChosenAfterASilence() {
