@@ -1,5 +1,6 @@
 package io.synod.learner;
 
+import io.synod.protocol.Ballot;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.Quorums;
@@ -10,6 +11,7 @@ import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.RegisterLearner;
 import io.synod.role.Effects;
+import io.synod.role.LinkState;
 import io.synod.role.Links;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,15 +47,19 @@ final class AcceptorTracker {
         boolean registered;
         long spokeNanos;
         /**
-         * The time of the first vote that another acceptor cast after this acceptor's last vote; {@link #NEVER} if no
-         * other acceptor has voted since.
+         * The time of the first vote that another acceptor cast in a higher instance, after this acceptor's last vote;
+         * {@link #NEVER} if there was no such vote.
          */
         long missedSinceNanos = NEVER;
+        /** The highest instance in which the acceptor has voted. */
+        long votedThrough;
         long registerSentNanos;
         long nextRegisterNanos;
         long registerWaitNanos = REGISTER_WAIT_NANOS_MIN;
         long trimPoint;
         long watermark;
+        /** The ballot of the leader that the acceptor heard last. */
+        Ballot leader = Ballot.NONE;
     }
 
     private final LearnerSettings settings;
@@ -236,11 +242,14 @@ final class AcceptorTracker {
         return restarted;
     }
 
-    void onVote(int acceptor, long nowNanos) {
+    void onVote(int acceptor, long instance, long nowNanos) {
         states[acceptor].missedSinceNanos = NEVER;
+        states[acceptor].votedThrough = Math.max(states[acceptor].votedThrough, instance);
         votedNanos = nowNanos;
         for (int other = 0; other < states.length; other++) {
-            if (other != acceptor && states[other].missedSinceNanos == NEVER) {
+            // An acceptor that is ahead has missed nothing. On slow lines, the leader's own acceptor votes in a burst,
+            // and the votes of the others follow for seconds.
+            if (states[other].votedThrough < instance && states[other].missedSinceNanos == NEVER) {
                 states[other].missedSinceNanos = nowNanos;
             }
         }
@@ -265,6 +274,7 @@ final class AcceptorTracker {
     void onBeacon(int acceptor, AcceptorBeacon beacon, long nowNanos) {
         State state = states[acceptor];
         state.voting = beacon.status() == AcceptorBeacon.Status.VOTING;
+        state.leader = beacon.leader();
         state.out = beacon.status() == AcceptorBeacon.Status.OUT;
         nameLog(state, beacon.logId());
         onTrimPoint(acceptor, beacon.trimPoint());
@@ -429,7 +439,19 @@ final class AcceptorTracker {
      */
     private boolean isBatchArriving(Links links, long nowNanos) {
         return nowNanos - states[source].missedSinceNanos <= ARRIVING_NANOS_MAX
-                && links.to(settings.layout().acceptor(source)).isReceiving(nowNanos);
+                && linkOfBatches(links, source).isReceiving(nowNanos);
+    }
+
+    /**
+     * Returns the link over which an acceptor's batches reach this learner's node. The acceptor of the learner's own
+     * replica needs no link to pass a batch on, but it gets each batch over the link from the leader.
+     */
+    LinkState linkOfBatches(Links links, int acceptor) {
+        Ballot leader = states[acceptor].leader;
+        boolean fromLeader = hasReplicaHere() && acceptor == settings.replicaHere() && !leader.equals(Ballot.NONE)
+                && settings.layout().proposerIds().contains(leader.proposerId());
+        return links.to(
+                fromLeader ? settings.layout().proposer(leader.proposerId()) : settings.layout().acceptor(acceptor));
     }
 
     private void changeSource(int next, String reason, long nowNanos, Effects effects) {

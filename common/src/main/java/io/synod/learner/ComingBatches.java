@@ -1,6 +1,5 @@
 package io.synod.learner;
 
-import io.synod.protocol.ClusterLayout;
 import io.synod.role.LinkState;
 import io.synod.role.Links;
 
@@ -23,7 +22,6 @@ final class ComingBatches {
      */
     private static final long LAG_NANOS = 20_000_000;
 
-    private final ClusterLayout layout;
     private final VoteWindow window;
     private final AcceptorTracker acceptors;
 
@@ -35,8 +33,7 @@ final class ComingBatches {
     /** When the link was last seen receiving a batch. */
     private long seenNanos = Long.MIN_VALUE;
 
-    ComingBatches(ClusterLayout layout, VoteWindow window, AcceptorTracker acceptors) {
-        this.layout = layout;
+    ComingBatches(VoteWindow window, AcceptorTracker acceptors) {
         this.window = window;
         this.acceptors = acceptors;
     }
@@ -59,7 +56,7 @@ final class ComingBatches {
         if (!acceptors.speaks(from, nowNanos) || acceptors.trimPoint(from) >= head) {
             return sinceNanos;
         }
-        LinkState link = links.to(layout.acceptor(from));
+        LinkState link = acceptors.linkOfBatches(links, from);
         // The acceptor that normally sends batches to this learner sends them in order. So once a later batch has
         // arrived, the missing batch is not on its way.
         boolean expected = !window.hasBatch(head) && (from != acceptors.source() || window.batchMax() < head);

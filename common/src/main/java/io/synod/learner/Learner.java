@@ -542,7 +542,7 @@ public final class Learner implements Role {
             droppedVotes++;
             return;
         }
-        acceptors.onVote(acceptor, nowNanos);
+        acceptors.onVote(acceptor, accepted.instance(), nowNanos);
         // Envelopes (batches without their values) may still arrive after the application has begun to read the log.
         // Such a message then counts only as a vote.
         Bytes batch = accepted.envelopes() && !takesEnvelopes() ? null : accepted.value();

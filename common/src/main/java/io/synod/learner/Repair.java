@@ -71,7 +71,7 @@ final class Repair {
         this.settings = settings;
         this.window = window;
         this.acceptors = acceptors;
-        this.coming = new ComingBatches(settings.layout(), window, acceptors);
+        this.coming = new ComingBatches(window, acceptors);
         this.proposers = settings.layout().proposerNodes();
     }
 
