@@ -33,6 +33,7 @@ import io.synod.protocol.message.ResendRequest;
 import io.synod.protocol.message.TrimRequest;
 import io.synod.protocol.message.Trimmed;
 import io.synod.role.Effects;
+import io.synod.role.Links;
 import io.synod.role.Role;
 import io.synod.role.Sender;
 import java.util.ArrayList;
@@ -98,6 +99,7 @@ public class Acceptor implements Role {
 
     private LongUnaryOperator wallClock = nowNanos -> 0;
     private boolean backlogged;
+    private Links links = Links.NONE;
     private long nextBeaconNanos;
     private AcceptorStatusChanged announced;
 
@@ -277,6 +279,11 @@ public class Acceptor implements Role {
         registrations.expire(nowNanos);
         formation.ask(peers.acceptors(), effects);
         sendBeacon(nowNanos, effects);
+    }
+
+    @Override
+    public void useLinks(Links newLinks) {
+        links = newLinks;
     }
 
     @Override
@@ -483,7 +490,9 @@ public class Acceptor implements Role {
         // lower levels have no envelopes. Send whole batches instead.
         ResendRequest served = hasLinks() ? request
                 : new ResendRequest(request.first(), request.last(), request.values());
-        int bytesMax = Math.max(settings.replyBytesMax(), hasLinks() ? PACED_REPLY_BYTES : 0);
+        // On a slow line, a long answer would hold up the accepts that the learner's replica gets over the same link.
+        int bytesMax = Math.min(Math.max(settings.replyBytesMax(), hasLinks() ? PACED_REPLY_BYTES : 0),
+                links.to(from.node()).backlogBytes());
         accepted.resend(from.node(), served, settings.resendInstancesMax(), bytesMax, effects);
     }
 
