@@ -455,6 +455,11 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         recoveries.recover(survivors::contains, null);
     }
 
+    /** Gives the line to a host a rate of its own. */
+    void limit(Host to, long bytesPerSecond) {
+        network.limit(to.index(), bytesPerSecond);
+    }
+
     /** Tells the acceptor on a host to rejoin. */
     void tellToRejoin(Host host) {
         operator.tellToRejoin(host);

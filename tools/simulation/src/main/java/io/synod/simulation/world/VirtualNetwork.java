@@ -30,6 +30,9 @@ public final class VirtualNetwork {
     /** By host: when the line to it has passed on all that waits. */
     private final long[] freeNanos;
 
+    /** By host: the rate of the line to it; 0 for no bound. */
+    private final long[] bytesPerSecond;
+
     private boolean healed;
 
     /**
@@ -54,6 +57,8 @@ public final class VirtualNetwork {
         this.cutUntilNanos = new long[hosts * hosts];
         this.cloggedUntilNanos = new long[hosts * hosts];
         this.freeNanos = new long[hosts];
+        this.bytesPerSecond = new long[hosts];
+        java.util.Arrays.fill(bytesPerSecond, options.bytesPerSecond());
     }
 
     /** Takes a datagram from a host. */
@@ -101,6 +106,11 @@ public final class VirtualNetwork {
         cloggedUntilNanos[link] = Math.max(cloggedUntilNanos[link], untilNanos);
     }
 
+    /** Gives the line to one host a rate of its own. */
+    public void limit(int to, long lineBytesPerSecond) {
+        bytesPerSecond[to] = lineBytesPerSecond;
+    }
+
     /** Ends all cuts and clogs; from now on nothing is lost or garbled. */
     public void heal() {
         healed = true;
@@ -110,14 +120,15 @@ public final class VirtualNetwork {
 
     /** Returns how long a datagram waits for its line and takes on it; -1 if the queue has no room for it. */
     private long lineNanos(Packet packet) {
-        if (options.bytesPerSecond() == 0) {
+        long rate = bytesPerSecond[packet.to()];
+        if (rate == 0) {
             return 0;
         }
         long waitNanos = Math.max(0, freeNanos[packet.to()] - events.nowNanos());
-        if (waitNanos > options.queueBytes() * SECOND / options.bytesPerSecond()) {
+        if (waitNanos > options.queueBytes() * SECOND / rate) {
             return -1;
         }
-        long nanos = waitNanos + (packet.bytes().length + HEADER_BYTES) * SECOND / options.bytesPerSecond();
+        long nanos = waitNanos + (packet.bytes().length + HEADER_BYTES) * SECOND / rate;
         freeNanos[packet.to()] = events.nowNanos() + nanos;
         return nanos;
     }
