@@ -1,11 +1,10 @@
 package io.synod.client;
 
+import io.synod.learner.ClientLearner;
 import io.synod.learner.Decided;
 import io.synod.learner.Delivered;
-import io.synod.learner.Learner;
 import io.synod.learner.LearnerNotice;
 import io.synod.learner.LearnerOutput;
-import io.synod.learner.LearnerRecovery;
 import io.synod.learner.LearnerRestored;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.LearnerStarted;
@@ -21,7 +20,6 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.SessionId;
-import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.ClientMessage;
@@ -73,7 +71,7 @@ public final class Client implements Role {
 
     private @Nullable Memberships memberships;
     private Links links = Links.NONE;
-    private Learner learner;
+    private ClientLearner learner;
     private boolean learnerStarted;
     private LogId startedIn = LogId.UNKNOWN;
     private long learnerRestartNanos = Long.MAX_VALUE;
@@ -114,8 +112,8 @@ public final class Client implements Role {
         this.lanes = List.copyOf(all);
     }
 
-    private Learner newLearner() {
-        Learner made = new Learner(settings.learner(), LearnerRecovery.empty(StorageId.UNKNOWN), random);
+    private ClientLearner newLearner() {
+        ClientLearner made = new ClientLearner(settings.learner(), random);
         made.showDecided(follows);
         made.useLinks(links);
         return made;

@@ -31,7 +31,6 @@ final class Delivery {
 
     private long instances;
     private long values;
-    private boolean showsDecided;
 
     /**
      * @param recovered what the learner's store remembers
@@ -44,9 +43,7 @@ final class Delivery {
         this.reports = reports;
         this.trim = trim;
         this.rules = rules;
-        this.state = settings.ownSessions()
-                ? LogState.ofClient(settings.sessionFloor(), rules)
-                : LogState.of(recovered, rules);
+        this.state = LogState.of(recovered, rules);
         this.durable = new DurableProgress(settings.storing(), rules);
         durable.begin(state.position(), state.applied(), state.appliedBytes());
         if (recovered.damage() != null) {
@@ -61,23 +58,6 @@ final class Delivery {
 
     DurableProgress durable() {
         return durable;
-    }
-
-    /** Sets whether every instance is also output as {@link Decided}. */
-    void showDecided(boolean shown) {
-        showsDecided = shown;
-    }
-
-    boolean showsDecided() {
-        return showsDecided;
-    }
-
-    /**
-     * Sets whether the following batches are envelopes, which lack the bytes of their values. Only the learner inside a
-     * client gets envelopes.
-     */
-    void useEnvelopes(boolean envelopes) {
-        state.sessions().useEnvelopes(envelopes);
     }
 
     /**
@@ -112,22 +92,14 @@ final class Delivery {
 
     /** Delivers the next instance. Call this only while {@link #hasRoom} is true. */
     void deliver(LogId logId, long instance, long checksum, Bytes batch, long nowNanos, Effects effects) {
-        if (showsDecided) {
-            effects.output(new Decided(instance, batch));
-        }
         List<Run> runs = state.apply(instance, checksum, batch);
         instances++;
-        if (!settings.ownSessions() || !runs.isEmpty()) {
-            Delivered delivered = new Delivered(instance, batch, runs);
-            values += delivered.values();
-            effects.output(delivered);
-        }
+        Delivered delivered = new Delivered(instance, batch, runs);
+        values += delivered.values();
+        effects.output(delivered);
         List<LearnerOutput> events = state.sessions().events();
         for (int i = 0; i < events.size(); i++) {
             effects.output(events.get(i));
-        }
-        if (settings.ownSessions()) {
-            return;
         }
         places.delivered(instance, runs);
         durable.delivered(batch.length());
@@ -185,24 +157,8 @@ final class Delivery {
         return places.answer(locate);
     }
 
-    /**
-     * Returns the counters since the start.
-     *
-     * @param requests how many resend requests were sent
-     * @param readQuestions how many questions were sent to the acceptors for reads ({@link ReadQuestions})
-     * @param droppedVotes how many votes were dropped without being counted
-     */
-    LearnerStats stats(long requests, long readQuestions, long droppedVotes) {
-        SessionTable.Counters counters = state.sessions().counters();
-        return new LearnerStats(
-                instances,
-                values,
-                counters.duplicates,
-                counters.refused,
-                counters.malformed,
-                state.sessions().keys().forgotten(),
-                requests,
-                readQuestions,
-                droppedVotes);
+    /** Returns the counters since the start. */
+    LearnerStats stats(Decisions decisions) {
+        return decisions.stats(instances, values, state.sessions().counters(), state.sessions().keys().forgotten());
     }
 }

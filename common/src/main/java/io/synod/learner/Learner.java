@@ -1,12 +1,8 @@
 package io.synod.learner;
 
 import io.synod.protocol.Bytes;
-import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
-import io.synod.protocol.SessionId;
-import io.synod.protocol.entry.Envelopes;
-import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptorBeacon;
@@ -31,20 +27,15 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The learner finds out what is decided (Paxos Made Simple, 2.3), and delivers it in the order of instances. It
- * delivers each value of a session once (rules S6 to S8).
+ * A <i>configured</i> learner: a learner that has an id in the cluster, as opposed to the {@link ClientLearner} inside
+ * a client. It delivers the whole log in the order of instances, and each value of a session once (rules S6 to S8). It
+ * begins after the last instance in its store, or at instance 1 if the store is empty. It reports that it holds an
+ * instance only after its service has made that instance durable.
  *
- * <p>{@link AcceptorTracker} registers at the acceptors, {@link VoteWindow} counts their votes, and {@link Repair} asks
- * for missing votes and batches. {@link PeerCatchUp} takes trimmed instances from other learners. {@link Delivery}
- * turns batches into delivered values ({@link LogState}). {@link Reports} reports how far the log is durable, and
- * compares hashes. {@link TrimRequester} asks acceptors to trim. {@link ReadQuestions} finds out which instance a read
- * must wait for.
- *
- * <p>A <i>configured</i> learner is a learner that has an id in the cluster, as opposed to the learner inside a client.
- * A configured learner begins after the last instance in its store, or at instance 1 if the store is empty. It reports
- * that it holds an instance only after its service has made that instance durable. The learner inside a client begins
- * after the highest instance that the acceptors know to be decided. It delivers only the values of that client's own
- * sessions (see {@link #expectNonce}). It sends no reports and compares no hashes.
+ * <p>{@link Decisions} finds out what is decided, and {@link Delivery} turns batches into delivered values
+ * ({@link LogState}). {@link Reports} reports how far the log is durable, and compares hashes. {@link TrimRequester}
+ * asks acceptors to trim. If acceptors have trimmed the next instance, the service fetches it from another learner (a
+ * peer), and passes it to {@link #restore} or {@link #learn}.
  */
 public final class Learner implements Role {
 
@@ -53,43 +44,52 @@ public final class Learner implements Role {
             "the disk of its store is nearly full: it delivers nothing more until there is room";
 
     private final LearnerSettings settings;
+    private final LearnerRules rules;
     private final @Nullable SuspectLog suspectLog;
-    private AcceptorTracker acceptors;
-    private VoteWindow window;
-    private Repair repair;
+    private final Decisions decisions;
     private final Reports reports;
     private final TrimRequester trim;
     private final Delivery delivery;
-    private PeerCatchUp peerCatchUp;
-    private final ReadQuestions readQuestions;
     private final PlaceQuestions placeQuestions;
 
-    private final RandomGenerator random;
-    private final LearnerRules rules;
-    private @Nullable Memberships memberships;
-    /**
-     * The membership that decides the next instance. The learner asks only the acceptors of this membership, and counts
-     * only their votes.
-     */
-    private @Nullable Membership members;
-    private ClusterLayout layout;
-    private Links links = Links.NONE;
-    private long formerRequests;
-    private boolean isTracking;
-    private boolean started;
-    /** Why the learner stopped; null while it runs. A stop is final, and only the first reason is kept. */
-    private @Nullable LearnerStopped stopped;
     /** The message that explains why the learner is not a member; null while the learner is a member. */
     private @Nullable String noMember;
 
     /** The number of the newest membership whose learners have no checkpoint that this learner lacks. */
     private int settledIn = Integer.MAX_VALUE;
 
-    private long droppedVotes;
+    /** Passes on to the reports and the trim requests what {@link Decisions} finds out. */
+    private final class Events implements Decisions.Listener {
+
+        @Override
+        public void onAcceptorStarted(int acceptor, long nowNanos) {
+            trim.onRestart(acceptor, nowNanos);
+        }
+
+        @Override
+        public void onOtherMembers(LearnerSettings present, Effects effects) {
+            reports.use(present);
+            trim.use(present, effects);
+        }
+
+        @Override
+        public void onTakeOver(long last, long nowNanos) {
+            trim.onTakeOver(last, nowNanos);
+        }
+
+        /** If the delivered log may be wrong, the learner retracts its reports. */
+        @Override
+        public void onStopped(LearnerStopped.Reason reason) {
+            if (reason.isOfContent()) {
+                reports.takeBack(suspectLog == null);
+            } else {
+                reports.end();
+            }
+        }
+    }
 
     /**
-     * @param recovered what the learner's store remembers. For the learner inside a client this is empty and has an
-     *     unknown storage id, because such a learner sends no reports
+     * @param recovered what the learner's store remembers
      * @param random chooses the acceptor that is first asked for batches
      * @throws IllegalArgumentException if what the store remembers cannot be understood
      */
@@ -99,18 +99,12 @@ public final class Learner implements Role {
 
     Learner(LearnerSettings settings, LearnerRecovery recovered, RandomGenerator random, LearnerRules rules) {
         this.settings = settings;
-        this.random = random;
         this.rules = rules;
-        this.layout = settings.layout();
         this.suspectLog = recovered.suspectLog();
-        this.acceptors = new AcceptorTracker(settings, recovered.logId(), random);
-        this.window = new VoteWindow(settings, rules);
-        this.repair = new Repair(settings, window, acceptors);
+        this.decisions = new Decisions(settings, recovered.logId(), settings.catchUp(), new Events(), random, rules);
         this.reports = new Reports(settings, recovered.storageId(), random);
         this.trim = new TrimRequester(settings);
         this.delivery = new Delivery(settings, recovered, reports, trim, rules);
-        this.peerCatchUp = new PeerCatchUp(settings, acceptors, window, repair, delivery);
-        this.readQuestions = new ReadQuestions(settings, rules, random);
         this.placeQuestions = new PlaceQuestions(delivery);
     }
 
@@ -120,46 +114,47 @@ public final class Learner implements Role {
     }
 
     @Override
-    public void useLinks(Links newLinks) {
-        links = newLinks;
+    public void useLinks(Links links) {
+        decisions.useLinks(links);
     }
 
     @Override
     public void onStart(long nowNanos, Effects effects) {
-        acceptors.start(nowNanos);
-        isTracking = true;
+        decisions.track(nowNanos);
+        long first = delivery.state().position() + 1;
         if (suspectLog != null) {
-            window.start(delivery.state().position() + 1);
-            stop(suspectLog.reason(), suspectLog.text(), effects);
+            decisions.window().start(first);
+            decisions.stop(suspectLog.reason(), suspectLog.text(), effects);
             return;
         }
-        if (!settings.ownSessions()) {
-            begin(delivery.state().position() + 1, effects);
-        }
-        acceptors.onRound(links, nowNanos, tellable(delivered()), effects);
+        decisions.begin(first, effects);
+        decisions.register(changes(), nowNanos, effects);
     }
 
     @Override
-    public void onMemberships(Memberships newMemberships, long nowNanos, Effects effects) {
-        if (newMemberships.areOfOtherLogThan(logId())) {
-            if (isTiedToLog()) {
-                // The members of another log must never count this log's votes. A configured learner stops only on
-                // proof, because its node may have followed a single acceptor that has a wrong store.
-                if (settings.ownSessions() || newMemberships.continues().equals(logId())) {
-                    stopForOtherLog(effects);
-                } else if (isTracking) {
-                    acceptors.registerAgain(nowNanos);
+    public void onMemberships(Memberships memberships, long nowNanos, Effects effects) {
+        if (memberships.areOfOtherLogThan(logId())) {
+            if (hasDelivered()) {
+                // The members of another log must never count this log's votes. The learner stops only on proof,
+                // because its node may have followed a single acceptor that has a wrong store.
+                if (memberships.continues().equals(logId())) {
+                    decisions.stopForOtherLog(effects);
+                } else {
+                    decisions.registerAgain(nowNanos);
                 }
                 return;
             }
-            joinLog(newMemberships.logId());
+            decisions.joinLog(memberships.logId());
+            reports.forgetOthers();
+            trim.forget();
         }
-        useMemberships(newMemberships);
-        adoptDeliveredMembers(effects);
-        followMembers(nowNanos, effects);
-        if (!settings.ownSessions()) {
-            noteWhetherMember(newMemberships, effects);
-        }
+        decisions.use(memberships);
+        decisions.follow(changes(), nowNanos, effects);
+        noteWhetherMember(memberships, effects);
+    }
+
+    private boolean hasDelivered() {
+        return delivery.state().position() > 0;
     }
 
     /**
@@ -178,108 +173,31 @@ public final class Learner implements Role {
         }
     }
 
-    private void useMemberships(Memberships newMemberships) {
-        memberships = newMemberships;
-        readQuestions.onMemberships(newMemberships);
-        repair.askProposers(newMemberships.proposers());
-    }
-
-    private long tellable(long position) {
-        return delivery.state().changes().tellable(position);
+    private DeliveredChanges changes() {
+        return delivery.state().changes();
     }
 
     /** Returns the instance up to which this learner reports that it holds the log (rules S9, M22). */
     private long held() {
-        long durable = tellable(delivery.durable().through());
-        Memberships known = memberships;
+        long durable = changes().tellable(delivery.durable().through());
+        Memberships known = decisions.memberships();
         return known != null && known.number() > Math.max(1, settledIn)
                 ? rules.heldWithoutCheckpoints(durable, known.start()) : durable;
     }
 
-    /** Adopts the memberships that the delivered log contains (rule M1). */
-    private void adoptDeliveredMembers(Effects effects) {
-        Memberships before = memberships;
-        if (stopped == null && before != null && before.number() > 0 && before.logId().equals(logId())) {
-            Memberships after = delivery.state().changes().addTo(before);
-            if (!after.equals(before)) {
-                useMemberships(after);
-                effects.adopt(after);
-            }
-        }
-    }
-
-    /**
-     * Switches to the membership that decides the next instance, once all earlier instances are delivered. A learner
-     * that has not found its first instance yet uses the newest membership.
-     */
-    private void followMembers(long nowNanos, Effects effects) {
-        Memberships all = memberships;
-        if (all == null) {
-            return;
-        }
-        Membership due = started ? rules.membersOf(all, window.next()) : all.newest();
-        if (due == null) {
-            due = all.previous() == null ? all.newest() : all.previous();
-        }
-        if (settings.ownSessions()) {
-            delivery.state().useLevel(due.level());
-        }
-        if (due.equals(members)) {
-            window.endAfter(due.equals(all.newest()) ? Long.MAX_VALUE : all.start() - 1);
-            return;
-        }
-        members = due;
-        LearnerSettings present = settings.withMembers(due.layout(), due.quorums());
-        if (!due.layout().equals(layout) || !due.quorums().equals(acceptors.quorums())) {
-            layout = due.layout();
-            formerRequests += repair.requests();
-            acceptors = new AcceptorTracker(present, logId(), random);
-            if (isTracking) {
-                acceptors.start(nowNanos);
-            }
-            long next = window.next();
-            window = new VoteWindow(present, rules);
-            window.start(next);
-            repair = new Repair(present, window, acceptors);
-            repair.askProposers(all.proposers());
-            peerCatchUp = new PeerCatchUp(present, acceptors, window, repair, delivery);
-            reports.use(present);
-            trim.use(present, effects);
-        }
-        if (due.number() > 1 && due.equals(all.newest())) {
-            trim.onTakeOver(all.start() - 1, nowNanos);
-        }
-        window.endAfter(due.equals(all.newest()) ? Long.MAX_VALUE : all.start() - 1);
-    }
-
-    private void begin(long first, Effects effects) {
-        started = true;
-        window.start(first);
-        effects.output(new LearnerStarted(acceptors.logId(), first));
-    }
-
-    /** Whether the learner has found its first instance and has not stopped. */
-    private boolean isRunning() {
-        return started && !isStopped();
-    }
-
-    private boolean isStopped() {
-        return stopped != null;
-    }
-
-    /** The learner's configured id; 0 inside a client. */
+    /** The learner's configured id. */
     public int id() {
         return settings.id();
     }
 
     /** The log, or {@link LogId#UNKNOWN}. */
     public LogId logId() {
-        return acceptors.logId();
+        return decisions.logId();
     }
 
     /** The last instance delivered; 0 if none. */
     public long delivered() {
-        return window.next() - 1;
+        return decisions.delivered();
     }
 
     /**
@@ -287,7 +205,7 @@ public final class Learner implements Role {
      * batch, the learner checks that batch against the votes.
      */
     public boolean knowsDecision(long instance) {
-        return window.isDecided(instance);
+        return decisions.window().isDecided(instance);
     }
 
     /**
@@ -296,36 +214,6 @@ public final class Learner implements Role {
      */
     public @Nullable SuspectLog suspectLog() {
         return suspectLog;
-    }
-
-    /**
-     * Makes the learner inside a client follow a session that is about to be opened. The nonce identifies the log entry
-     * that will open the session. Call this after the learner has started and before that entry is sent.
-     * {@link SessionOpened} then names the session.
-     */
-    public void expectNonce(long nonceHigh, long nonceLow) {
-        delivery.state().sessions().expectNonce(nonceHigh, nonceLow);
-    }
-
-    /** Makes the learner inside a client stop following a session. */
-    public void forgetSession(SessionId session) {
-        delivery.state().sessions().forget(session);
-    }
-
-    /** Sets whether the learner inside a client outputs each further instance as {@link Decided}. */
-    public void showDecided(boolean shown) {
-        delivery.showDecided(shown);
-        if (shown) {
-            window.dropEnvelopes();
-        }
-    }
-
-    /**
-     * Whether the learner can work with envelopes (batches without the bytes of their values). Envelopes are enough
-     * inside a client whose application does not read the log, because that client never looks at the values.
-     */
-    private boolean takesEnvelopes() {
-        return settings.ownSessions() && !delivery.showsDecided() && links.areUsed();
     }
 
     /** Records that the service has made the delivered log durable up to an instance. */
@@ -364,7 +252,7 @@ public final class Learner implements Role {
 
     /** Stops the learner, because the service can no longer store the delivered log. */
     public void storeFailed(String reason, Effects effects) {
-        stop(LearnerStopped.Reason.STORE_FAILED, "the store failed: " + reason, effects);
+        decisions.stop(LearnerStopped.Reason.STORE_FAILED, "the store failed: " + reason, effects);
     }
 
     /**
@@ -386,7 +274,14 @@ public final class Learner implements Role {
      * @return how far this learner is now
      */
     public CatchUpProgress restore(LearnerSnapshot snapshot, LogState state, Effects effects) {
-        return progress(takesFromPeers(snapshot.logId()) && peerCatchUp.restore(snapshot, state, effects));
+        boolean taken = takesFromPeers(snapshot.logId()) && decisions.gap().isNeeded() && delivery.hasRoom()
+                && snapshot.instance() > delivered();
+        if (taken) {
+            delivery.restore(snapshot, state, effects);
+            decisions.window().start(snapshot.instance() + 1);
+            decisions.gap().checkSoon();
+        }
+        return progress(taken);
     }
 
     /**
@@ -397,10 +292,28 @@ public final class Learner implements Role {
      * @return how far this learner is now
      */
     public CatchUpProgress learn(LogId logId, long first, List<Bytes> batches, long nowNanos, Effects effects) {
-        boolean taken = takesFromPeers(logId) && peerCatchUp.learn(first, batches, nowNanos, effects);
-        adoptDeliveredMembers(effects);
-        followMembers(nowNanos, effects);
+        boolean taken = takesFromPeers(logId) && deliverFromPeer(first, batches, nowNanos, effects);
+        decisions.follow(changes(), nowNanos, effects);
         return progress(taken);
+    }
+
+    /**
+     * Delivers a peer's batches from this learner's next instance on, as long as delivery has room. Returns false if a
+     * batch differs from the batch that a quorum of acceptors has voted for, which means that the peer's log is wrong.
+     */
+    private boolean deliverFromPeer(long first, List<Bytes> batches, long nowNanos, Effects effects) {
+        for (int i = 0; i < batches.size() && delivery.hasRoom(); i++) {
+            if (first + i == delivered() + 1) {
+                Bytes batch = batches.get(i);
+                long checksum = batch.checksum();
+                if (!decisions.window().passNext(checksum)) {
+                    return false;
+                }
+                delivery.deliver(logId(), first + i, checksum, batch, nowNanos, effects);
+                decisions.gap().checkSoon();
+            }
+        }
+        return true;
     }
 
     /** Returns this learner's progress in catching up. */
@@ -409,12 +322,12 @@ public final class Learner implements Role {
     }
 
     private boolean takesFromPeers(LogId theirs) {
-        return settings.catchUp() && isRunning() && theirs.equals(logId());
+        return settings.catchUp() && decisions.isRunning() && theirs.equals(logId());
     }
 
     private CatchUpProgress progress(boolean accepted) {
-        return new CatchUpProgress(window.next(), repair.known(), peerCatchUp.isNeeded() && !isStopped(),
-                delivery.hasRoom(), accepted);
+        return new CatchUpProgress(delivered() + 1, decisions.known(),
+                decisions.gap().isNeeded() && !decisions.isStopped(), delivery.hasRoom(), accepted);
     }
 
     /**
@@ -438,79 +351,31 @@ public final class Learner implements Role {
      * @return a number that identifies the {@link ReadPoint} for this read
      */
     public long askReadPoint() {
-        return readQuestions.ask();
+        return decisions.readQuestions().ask();
     }
 
     /** Returns what the pending reads are waiting for. */
     public ReadWait readWait() {
-        return readQuestions.waitAt(delivered());
+        return decisions.readQuestions().waitAt(delivered());
     }
 
     @Override
     public void onMessage(Sender from, Message message, long nowNanos, Effects effects) {
-        if (message instanceof LearnerMessage own) {
-            onMessage(from, own, nowNanos, effects);
+        if (!(message instanceof LearnerMessage own)) {
+            return;
         }
-    }
-
-    private void onMessage(Sender from, LearnerMessage message, long nowNanos, Effects effects) {
-        switch (message) {
-            case Accepted accepted -> {
-                if (isFromAcceptor(from, nowNanos) && isRunning()) {
-                    onAccepted(from.id(), accepted, nowNanos, effects);
-                }
-            }
-            case AcceptorBeacon beacon -> {
-                if (!logId().isKnown() && memberships != null && memberships.areOfOtherLogThan(beacon.logId())) {
-                    // The learner takes the first log that it hears of, and that must be the log of its node.
-                    return;
-                }
-                if (!layout.acceptorIds().contains(from.id())) {
-                    acceptors.onTrimmedElsewhere(beacon.logId(), beacon.trimPoint());
-                    peerCatchUp.checkSoon();
-                } else if (isFromAcceptor(from, nowNanos)) {
-                    acceptors.onBeacon(from.id(), beacon, nowNanos);
-                    peerCatchUp.checkSoon();
-                    if (acceptors.isOfLog(from.id())) {
-                        trim.onTrimPoint(beacon.trimPoint(), delivered());
-                        if (beacon.nearlyFull()) {
-                            trim.onNearlyFull(from.id(), beacon, delivered(), nowNanos);
-                        }
-                    }
-                }
-            }
-            case LearnerRegistered registered -> {
-                if (isFromAcceptor(from, nowNanos)) {
-                    acceptors.onRegistered(from.id(), registered, nowNanos, effects);
-                    peerCatchUp.checkSoon();
-                }
-            }
-            case Trimmed trimmed -> {
-                if (isFromAcceptor(from, nowNanos)) {
-                    acceptors.onTrimPoint(from.id(), trimmed.trimPoint());
-                    peerCatchUp.checkSoon();
-                }
-            }
+        decisions.onMessage(from, own, false, nowNanos, effects);
+        switch (own) {
+            case AcceptorBeacon beacon -> onBeacon(from, beacon, nowNanos);
             case TrimState state -> {
-                if (isFromAcceptor(from, nowNanos)) {
-                    acceptors.onTrimPoint(from.id(), state.trimPoint());
+                if (decisions.isAcceptor(from)) {
                     trim.onTrimState(from.id(), state, effects);
-                }
-            }
-            case Heartbeat heartbeat -> {
-                if (heartbeat.logId().equals(logId())) {
-                    acceptors.onHeartbeat(heartbeat.watermark());
                 }
             }
             case Report report -> onReport(from, report);
             case Challenge unused -> {
-                if (!settings.ownSessions() && !isStopped()) {
+                if (!decisions.isStopped()) {
                     reports.answerProbe(from.node(), logId(), held(), effects);
-                }
-            }
-            case ReadAnswer answer -> {
-                if (from.node().type().hosts(RoleType.ACCEPTOR)) {
-                    readQuestions.onAnswer(from.id(), answer, nowNanos);
                 }
             }
             case Locate locate -> {
@@ -523,47 +388,26 @@ public final class Learner implements Role {
                     placeQuestions.onLocate(from.node(), locate, effects);
                 }
             }
+            case Accepted unused -> {}
+            case LearnerRegistered unused -> {}
+            case Trimmed unused -> {}
+            case Heartbeat unused -> {}
+            case ReadAnswer unused -> {}
         }
     }
 
-    /** Returns whether the sender is an acceptor in the present membership. If so, records that it was heard. */
-    private boolean isFromAcceptor(Sender from, long nowNanos) {
-        if (!layout.acceptorIds().contains(from.id()) || !from.node().type().hosts(RoleType.ACCEPTOR)) {
-            return false;
-        }
-        if (acceptors.onMessage(from.id(), from.incarnation(), nowNanos)) {
-            trim.onRestart(from.id(), nowNanos);
-        }
-        return true;
-    }
-
-    private void onAccepted(int acceptor, Accepted accepted, long nowNanos, Effects effects) {
-        if (!acceptors.isOfLog(acceptor)) {
-            droppedVotes++;
-            return;
-        }
-        acceptors.onVote(acceptor, accepted.instance(), nowNanos);
-        // Envelopes (batches without their values) may still arrive after the application has begun to read the log.
-        // Such a message then counts only as a vote.
-        Bytes batch = accepted.envelopes() && !takesEnvelopes() ? null : accepted.value();
-        switch (window.offer(acceptor, accepted.ballot(), accepted.instance(), accepted.checksum(), batch,
-                accepted.envelopes())) {
-            case TAKEN, NO_ROOM -> {}
-            case LATE -> {
-                if (accepted.value() != null) {
-                    repair.onLateBatch(accepted.instance());
-                }
+    private void onBeacon(Sender from, AcceptorBeacon beacon, long nowNanos) {
+        if (decisions.isAcceptor(from) && decisions.acceptors().isOfLog(from.id())) {
+            trim.onTrimPoint(beacon.trimPoint(), delivered());
+            if (beacon.nearlyFull()) {
+                trim.onNearlyFull(from.id(), beacon, delivered(), nowNanos);
             }
-            case BEYOND, DAMAGED -> droppedVotes++;
-            case TWO_VALUES -> stop(LearnerStopped.Reason.TWO_VALUES, window.breach(), effects);
         }
     }
 
     private void onReport(Sender from, Report report) {
-        boolean other = !settings.ownSessions()
-                && from.node().type().hosts(RoleType.LEARNER)
-                && from.id() != settings.id()
-                && layout.learnerIds().contains(from.id());
+        boolean other = from.node().type().hosts(RoleType.LEARNER) && from.id() != settings.id()
+                && decisions.layout().learnerIds().contains(from.id());
         if (other && report.logId().isKnown() && report.logId().equals(logId())) {
             reports.onReport(from.id(), report);
             trim.onReport(from.id());
@@ -571,135 +415,53 @@ public final class Learner implements Role {
     }
 
     private boolean answersClients(LogId asked) {
-        return !settings.ownSessions() && !isStopped() && asked.equals(logId());
+        return !decisions.isStopped() && asked.equals(logId());
     }
 
     @Override
     public void onRound(long nowNanos, Effects effects) {
-        if (!isStopped()) {
-            acceptors.askForEnvelopes(takesEnvelopes(), nowNanos);
-            advance(nowNanos, effects);
+        if (hasDelivered() && decisions.acceptors().isOtherLog()) {
+            decisions.stopForOtherLog(effects);
         }
-        if (settings.ownSessions() && links.areUsed()) {
-            acceptors.nameSessions(delivery.state().sessions().ids(), nowNanos);
+        if (decisions.isRunning()) {
+            deliverReady(nowNanos, effects);
         }
-        if (!isStopped()) {
-            acceptors.onRound(links, nowNanos, tellable(delivered()), effects);
-        }
-        if (isRunning()) {
-            placeQuestions.onDelivered(logId(), delivered(), effects);
-            readQuestions.onRound(logId(), delivered(), nowNanos, effects);
-        }
-        if (!settings.ownSessions()) {
-            reports.onRound(logId(), held(), delivery.state(), nowNanos, effects);
-            trim.onRound(logId(), delivered(), nowNanos, effects);
-        }
-    }
-
-    /** Delivers the ready instances and asks for the missing ones. Stops the learner if it must not continue. */
-    private void advance(long nowNanos, Effects effects) {
-        if (!started && acceptors.knowsPresent()) {
-            begin(acceptors.present() + 1, effects);
-            followMembers(nowNanos, effects);
-        }
-        if (acceptors.isOtherLog() && isTiedToLog()) {
-            stopForOtherLog(effects);
-        }
-        if (isRunning()) {
-            deliver(nowNanos, effects);
-        }
-        String differs = isRunning() ? reports.compare(delivery.state(), nowNanos) : null;
+        String differs = decisions.isRunning() ? reports.compare(delivery.state(), nowNanos) : null;
         if (differs != null) {
-            stop(LearnerStopped.Reason.HASH_DIFFERS, differs, effects);
+            decisions.stop(LearnerStopped.Reason.HASH_DIFFERS, differs, effects);
         }
-        if (isRunning() && !peerCatchUp.check(nowNanos, effects)) {
-            stop(LearnerStopped.Reason.BELOW_TRIM,
-                    "instance " + window.next() + " is trimmed at too many acceptors for a quorum to show it", effects);
+        decisions.repair(nowNanos, effects);
+        decisions.register(changes(), nowNanos, effects);
+        if (decisions.isRunning()) {
+            placeQuestions.onDelivered(logId(), delivered(), effects);
         }
-        if (isRunning() && peerCatchUp.asksAcceptors()) {
-            repair.onRound(links, nowNanos, effects);
-        }
+        decisions.serveReads(nowNanos, effects);
+        reports.onRound(logId(), held(), delivery.state(), nowNanos, effects);
+        trim.onRound(logId(), delivered(), nowNanos, effects);
     }
 
-    private void deliver(long nowNanos, Effects effects) {
+    private void deliverReady(long nowNanos, Effects effects) {
         delivery.writeSnapshot(logId(), nowNanos, effects);
-        while (delivery.hasRoom() && window.isReady(window.next())) {
-            Bytes envelopes = window.nextEnvelopes();
-            if (envelopes != null && Envelopes.hideAny(envelopes, delivery.state().sessions().ids())) {
-                // The acceptor did not know all of this client's sessions, so it mistook some of the client's blocks
-                // for other clients' blocks and sent only a summary of them. Drop the envelopes, so that they are
-                // requested again. Resent envelopes are never summarized.
-                window.dropEnvelopes();
-                acceptors.registerAgain(nowNanos);
-                break;
-            }
-            long instance = window.next();
-            Bytes batch = window.take();
+        while (delivery.hasRoom() && decisions.isNextReady()) {
+            Bytes batch = decisions.take(effects);
             if (batch == null) {
-                stop(LearnerStopped.Reason.TWO_VALUES, window.breach(), effects);
                 return;
             }
-            delivery.useEnvelopes(window.tookEnvelopes());
-            delivery.deliver(logId(), instance, window.takenChecksum(), batch, nowNanos, effects);
-            peerCatchUp.checkSoon();
+            delivery.deliver(logId(), delivered(), decisions.window().takenChecksum(), batch, nowNanos, effects);
         }
-        adoptDeliveredMembers(effects);
-        followMembers(nowNanos, effects);
-    }
-
-    /** Whether the learner has delivered instances of its log, or follows sessions in it, and so cannot change logs. */
-    private boolean isTiedToLog() {
-        return delivery.state().position() > 0 || started && settings.ownSessions();
-    }
-
-    private void joinLog(LogId other) {
-        acceptors.joinLog(other);
-        reports.forgetOthers();
-        trim.forget();
-        window.start(window.next());
-    }
-
-    private void stopForOtherLog(Effects effects) {
-        if (!isStopped()) {
-            acceptors.tellOtherLog(delivered(), effects);
-            stop(LearnerStopped.Reason.OTHER_LOG, "the acceptors hold another log than " + logId()
-                    + ", which was delivered up to instance " + delivered(), effects);
-        }
-    }
-
-    /**
-     * Stops the learner, unless it has stopped already. If the delivered log may be wrong, the learner also retracts
-     * its reports.
-     */
-    private void stop(LearnerStopped.Reason reason, String detail, Effects effects) {
-        if (stopped == null) {
-            stopped = new LearnerStopped(reason, delivered(), detail);
-            effects.output(stopped);
-            if (reason.isOfContent()) {
-                reports.takeBack(suspectLog == null);
-            } else {
-                reports.end();
-            }
-        }
+        decisions.follow(changes(), nowNanos, effects);
     }
 
     @Override
     public long nextDeadlineNanos() {
-        long next = isStopped() ? Long.MAX_VALUE
-                : Math.min(delivery.nextDeadlineNanos(),
-                        Math.min(acceptors.nextDeadlineNanos(), readQuestions.nextDeadlineNanos()));
-        if (!isStopped() && peerCatchUp.asksAcceptors()) {
-            next = Math.min(next, repair.nextDeadlineNanos());
-        }
-        if (!settings.ownSessions()) {
-            next = Math.min(next, Math.min(reports.nextDeadlineNanos(), trim.nextDeadlineNanos()));
-        }
-        return next;
+        long next = Math.min(reports.nextDeadlineNanos(), trim.nextDeadlineNanos());
+        return decisions.isStopped() ? next
+                : Math.min(next, Math.min(delivery.nextDeadlineNanos(), decisions.nextDeadlineNanos()));
     }
 
     @Override
     public void onStop(long nowNanos, Effects effects) {
-        acceptors.leave(effects);
+        decisions.acceptors().leave(effects);
     }
 
     /** Returns what the learner knows now. */
@@ -707,7 +469,7 @@ public final class Learner implements Role {
         StoreDamage damage = delivery.durable().damage();
         SessionTable sessions = delivery.state().sessions();
         return new LearnerView(
-                state(),
+                noMember == null || decisions.isStopped() ? decisions.state() : LearnerView.State.NO_MEMBER,
                 detail(),
                 damage == null ? null : damage.text(),
                 logId(),
@@ -716,47 +478,25 @@ public final class Learner implements Role {
                 delivery.state().values(),
                 delivery.durable().through(),
                 delivery.state().nextLevel(),
-                Math.max(repair.known(), delivered()),
-                acceptors.source(),
+                Math.max(decisions.known(), delivered()),
+                decisions.acceptors().source(),
                 sessions.size(),
                 sessions.keys().size(),
-                window.bytes(),
-                repair.patienceNanos() / 1_000,
-                acceptors.views(nowNanos),
-                delivery.stats(formerRequests + repair.requests(), readQuestions.asked(), droppedVotes));
-    }
-
-    private LearnerView.State state() {
-        if (stopped != null) {
-            return LearnerView.State.of(stopped.reason());
-        }
-        if (noMember != null) {
-            return LearnerView.State.NO_MEMBER;
-        }
-        if (!started) {
-            return LearnerView.State.STARTING;
-        }
-        if (peerCatchUp.isNeeded()) {
-            return LearnerView.State.CATCHING_UP;
-        }
-        return repair.known() >= window.next() ? LearnerView.State.BEHIND : LearnerView.State.CURRENT;
+                decisions.window().bytes(),
+                decisions.patienceMicros(),
+                decisions.acceptors().views(nowNanos),
+                delivery.stats(decisions));
     }
 
     /** Returns why the learner has stopped or is waiting; null if it is doing neither. */
     private @Nullable String detail() {
-        if (stopped != null) {
-            return stopped.detail();
+        if (decisions.isStopped()) {
+            return decisions.detail();
         }
         if (noMember != null) {
             return noMember;
         }
-        if (delivery.durable().isPaused()) {
-            return DISK_NEARLY_FULL;
-        }
-        return peerCatchUp.isNeeded()
-                ? "acceptors have trimmed instance " + window.next()
-                        + ", which it needs next: another learner must give it"
-                : null;
+        return delivery.durable().isPaused() ? DISK_NEARLY_FULL : decisions.detail();
     }
 
     /** Returns the log's state, which only the event loop's thread may read. */

@@ -13,14 +13,12 @@ import java.util.List;
  * The settings of a learner.
  *
  * @param id the learner's configured id; 0 for the learner inside a client
- * @param ownSessions whether the learner is inside a client. Such a learner skips the instances that were decided
- *     before it started, and follows only the sessions that it is told to expect
  * @param replicaHere the id of the replica in this learner's process; -1 if there is none. The learner prefers to get
  *     its batches from that replica's acceptor. This setting applies only if the cluster consists of replicas
  * @param layout the cluster
  * @param quorums the quorums of the cluster
- * @param sessionFloor the smallest session limits that a cluster may be formed with; only a learner with
- *     {@code ownSessions} uses them
+ * @param sessionFloor the smallest session limits that a cluster may be formed with; only a {@link ClientLearner}
+ *     uses them
  * @param leaseNanos how long an acceptor remembers a registration; the learner registers again after a third of this
  *     time
  * @param sourceSilentNanos how long the acceptor that supplies the batches may be silent, or may fail to vote while
@@ -39,7 +37,6 @@ import java.util.List;
  */
 public record LearnerSettings(
         int id,
-        boolean ownSessions,
         int replicaHere,
         ClusterLayout layout,
         Quorums quorums,
@@ -155,9 +152,7 @@ public record LearnerSettings(
                     "the layout has " + layout.acceptorIds().count() + " acceptors, the quorums have "
                             + quorums.acceptors());
         }
-        if (!ownSessions) {
-            SettingRange.requireBetween("id", id, 0, Ids.MAX);
-        }
+        SettingRange.requireBetween("id", id, 0, Ids.MAX);
         if (windowInstances < 2 || Integer.bitCount(windowInstances) != 1) {
             throw new IllegalArgumentException(
                     "windowInstances must be a power of two and at least 2, not " + windowInstances);
@@ -173,24 +168,23 @@ public record LearnerSettings(
 
     /** The settings of a configured learner. */
     public static LearnerSettings of(int id, ClusterLayout layout, Quorums quorums) {
-        return defaults(id, false, id, layout, quorums);
+        return defaults(id, id, layout, quorums);
     }
 
     /** The settings of the learner inside a client. */
     public static LearnerSettings ofClient(ClusterLayout layout, Quorums quorums) {
-        return defaults(0, true, NO_REPLICA, layout, quorums);
+        return defaults(0, NO_REPLICA, layout, quorums);
     }
 
     /** The settings of the learner inside a client that runs in the process of a replica. */
     public static LearnerSettings ofClientAt(int replica, ClusterLayout layout, Quorums quorums) {
-        return defaults(0, true, replica, layout, quorums);
+        return defaults(0, replica, layout, quorums);
     }
 
-    private static LearnerSettings defaults(int id, boolean ownSessions, int replicaHere, ClusterLayout layout,
+    private static LearnerSettings defaults(int id, int replicaHere, ClusterLayout layout,
             Quorums quorums) {
         return new LearnerSettings(
                 id,
-                ownSessions,
                 replicaHere,
                 layout,
                 quorums,
@@ -210,7 +204,7 @@ public record LearnerSettings(
 
     /** Returns a copy with different members. This learner need not be one of them. */
     LearnerSettings withMembers(ClusterLayout members, Quorums newQuorums) {
-        return new LearnerSettings(id, ownSessions, replicaHere, members, newQuorums, sessionFloor, leaseNanos,
+        return new LearnerSettings(id, replicaHere, members, newQuorums, sessionFloor, leaseNanos,
                 sourceSilentNanos,
                 windowInstances, windowBytesMax, resendInstancesMax, repairNanosMin, repairNanosMax, reportNanos, trim,
                 catchUp,
@@ -256,7 +250,7 @@ public record LearnerSettings(
 
     private LearnerSettings copy(SessionLimits newFloor, long newLeaseNanos, long newSourceSilentNanos,
             int newWindowInstances, long newWindowBytesMax, Trim newTrim, boolean newCatchUp, Storing newStoring) {
-        return new LearnerSettings(id, ownSessions, replicaHere, layout, quorums, newFloor, newLeaseNanos,
+        return new LearnerSettings(id, replicaHere, layout, quorums, newFloor, newLeaseNanos,
                 newSourceSilentNanos,
                 newWindowInstances, newWindowBytesMax, Math.min(resendInstancesMax, newWindowInstances),
                 repairNanosMin, repairNanosMax, reportNanos, newTrim, newCatchUp, newStoring);

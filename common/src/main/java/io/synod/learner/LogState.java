@@ -10,15 +10,12 @@ import java.util.List;
  * The state that results from the decided log up to a position: the session table, the idempotency keys, the last
  * position of each stream, the consumers, the protocol level and the rolling hash. The state depends only on the log.
  * So it can be snapshotted, given to a peer, and rebuilt from a snapshot and the log after it.
- *
- * <p>Inside a client the state covers only that client's sessions, and is neither snapshotted nor compared with the
- * state of other learners. Not thread-safe.
+ * Not thread-safe.
  */
 public final class LogState {
 
     private final SessionTable sessions;
     private final RollingHash hash;
-    private final boolean ownSessions;
     private final DeliveredChanges changes = new DeliveredChanges();
     private LogLevel level = LogLevel.FIRST;
     private long position;
@@ -26,10 +23,9 @@ public final class LogState {
     private long applied;
     private long appliedBytes;
 
-    private LogState(SessionTable sessions, RollingHash hash, boolean ownSessions, long position, long values) {
+    private LogState(SessionTable sessions, RollingHash hash, long position, long values) {
         this.sessions = sessions;
         this.hash = hash;
-        this.ownSessions = ownSessions;
         this.position = position;
         this.values = values;
     }
@@ -40,12 +36,7 @@ public final class LogState {
     }
 
     static LogState empty(LearnerRules rules) {
-        return new LogState(SessionTable.ofLog(SessionLimits.DEFAULT, rules), new RollingHash(), false, 0, 0);
-    }
-
-    /** Returns the initial state of the learner inside a client. */
-    static LogState ofClient(SessionLimits floor, LearnerRules rules) {
-        return new LogState(SessionTable.ofClient(floor, rules), new RollingHash(), true, 0, 0);
+        return new LogState(SessionTable.ofLog(SessionLimits.DEFAULT, rules), new RollingHash(), 0, 0);
     }
 
     /**
@@ -63,7 +54,6 @@ public final class LogState {
                 SessionTable.restored(content.limits(), rules.restoredSessions(content.sessions()),
                         new RememberedKeys(rules.restoredKeys(content.keys())), content.streams(), rules),
                 new RollingHash(content.hash(), content.kept()),
-                false,
                 snapshot.instance(),
                 content.values());
         state.level = content.level();
@@ -86,21 +76,13 @@ public final class LogState {
     }
 
     /**
-     * Raises the protocol level to the level of the membership that decides the next instance. A client needs this
-     * because it has not seen the beginning of the log.
-     */
-    void useLevel(int ofMembers) {
-        level = level.atLeast(ofMembers);
-    }
-
-    /**
-     * Applies the decided batch of the next instance. Inside a client, instances may be skipped.
+     * Applies the decided batch of the next instance.
      *
      * @param checksum the batch's checksum ({@link Bytes#checksum})
      * @return the values that are delivered at this instance
      */
     public List<Run> apply(long instance, long checksum, Bytes batch) {
-        if (!ownSessions && instance != position + 1) {
+        if (instance != position + 1) {
             throw new IllegalArgumentException("instance " + instance + " does not follow " + position);
         }
         position = instance;
@@ -113,10 +95,8 @@ public final class LogState {
         for (int i = 0; i < runs.size(); i++) {
             values += runs.get(i).count();
         }
-        if (!ownSessions) {
-            StreamTable streams = sessions.streams();
-            hash.add(instance, streams == null ? checksum : checksum ^ streams.hash(), runs);
-        }
+        StreamTable streams = sessions.streams();
+        hash.add(instance, streams == null ? checksum : checksum ^ streams.hash(), runs);
         return runs;
     }
 

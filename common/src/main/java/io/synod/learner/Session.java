@@ -5,14 +5,13 @@ import io.synod.protocol.SessionId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.entry.LogEntry;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one open session, as derived from the log. */
-final class Session {
+sealed class Session permits OwnSession {
 
     /**
      * Values that were decided out of order. They are buffered until the values with lower numbers are decided too.
@@ -21,9 +20,6 @@ final class Session {
      * @param key the digest of the idempotency key of a single value; null if there is no key
      */
     record Buffered(LogEntry.Values values, @Nullable Digest key) {}
-
-    /** The range {@code [first, end)} of the value numbers in a block. */
-    private record Numbers(long first, long end) {}
 
     final SessionId id;
     final long nonceHigh;
@@ -36,33 +32,9 @@ final class Session {
     /** The instance in which an entry last named the session. */
     long used;
 
-    /** How many other sessions were used since this session's last use; counted only inside a client. */
-    int othersUsed;
-
-    /**
-     * How many {@code OpenSession} entries were decided since this session's last use; counted only inside a client.
-     */
-    int openedSince;
-
-    boolean renewalAsked;
-
     /** The instance in which the session's buffer last became non-empty; meaningless while the buffer is empty. */
     long bufferedSince;
 
-    /**
-     * The value of the running total {@code SessionTable.sessionsCost} just before the instance {@link #bufferedSince};
-     * used only inside a client. The total's growth since then is an upper bound on the bytes that all sessions have
-     * buffered while this session has been waiting.
-     */
-    long sessionsCostThen;
-
-    /**
-     * How many bytes are missing from each buffered block. Bytes are missing if only the block's envelope (the block
-     * without the bytes of its values) was received. This map is used only inside a client.
-     */
-    private @Nullable TreeMap<Numbers, Integer> leftOut;
-
-    private long leftOutBytes;
     private @Nullable TreeMap<Long, Buffered> buffered;
     private long bufferedBytes;
 
@@ -130,28 +102,5 @@ final class Session {
     /** Returns how many bytes of values are buffered, including the length field of each value. */
     long bufferedBytes() {
         return bufferedBytes;
-    }
-
-    /**
-     * Records how many bytes are missing from a block that must be buffered. Bytes are missing if only the block's
-     * envelope (the block without the bytes of its values) was received. A repeated block counts once.
-     */
-    void leaveOut(LogEntry.Values block, int bytes) {
-        if (bytes == 0) {
-            return;
-        }
-        if (leftOut == null) {
-            leftOut = new TreeMap<>(Comparator.comparingLong(Numbers::end).thenComparingLong(Numbers::first));
-        }
-        Integer before = leftOut.put(new Numbers(block.firstNumber(), block.endNumber()), bytes);
-        leftOutBytes += before == null ? bytes : bytes - before;
-    }
-
-    /** Returns an upper bound on the bytes that are missing from the buffered blocks; see {@link #leaveOut}. */
-    long leftOutBytes() {
-        while (leftOut != null && !leftOut.isEmpty() && leftOut.firstKey().end() <= next) {
-            leftOutBytes -= leftOut.pollFirstEntry().getValue();
-        }
-        return leftOutBytes;
     }
 }

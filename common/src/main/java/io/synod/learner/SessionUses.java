@@ -32,15 +32,15 @@ final class SessionUses {
         usedInInstance = 0;
     }
 
-    /** Counts a decided {@code OpenSession} entry in {@link Session#openedSince} of each of this client's sessions. */
-    void opening(Collection<Session> own) {
-        for (Session mine : own) {
+    /** Counts a decided {@code OpenSession} entry in {@link OwnSession#openedSince} of each session of the client. */
+    void opening(Collection<OwnSession> own) {
+        for (OwnSession mine : own) {
             mine.openedSince++;
         }
     }
 
     /** Records that a session was used in the current instance, and updates the counts of this client's sessions. */
-    void used(SessionId session, Collection<Session> own) {
+    void used(SessionId session, Collection<OwnSession> own) {
         Long before = uses.remove(session);
         uses.put(session, instance);
         if (before != null && before == instance) {
@@ -52,7 +52,7 @@ final class SessionUses {
             eldest.next();
             eldest.remove();
         }
-        for (Session mine : own) {
+        for (OwnSession mine : own) {
             if (mine.id.equals(session)) {
                 mine.othersUsed = usedInInstance - 1;
                 mine.openedSince = 0;

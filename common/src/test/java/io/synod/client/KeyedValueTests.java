@@ -121,12 +121,9 @@ class KeyedValueTests {
 
     @Test
     void t11AnAppendThatWaitsWhileTheLogChangesIsNotSentToTheNewLog() {
-
         cluster.beginOtherLog();
         // An append waits while the client has no session.
-        while (cluster.outputs.stream().noneMatch(ClientOutput.SessionLost.class::isInstance)) {
-            cluster.pass(100);
-        }
+        assertThat(cluster.outputs).anyMatch(ClientOutput.SessionLost.class::isInstance);
         Bytes append = AtomicAppend
                 .of(true, List.of(), List.of(), List.of(new AtomicAppend.Condition("s", new Place(40, 0)))).toBytes();
         var unused = cluster.client.submit(0, ValueKey.of(Bytes.ofUtf8("k"), append), append, cluster.nowNanos());

@@ -14,6 +14,8 @@ import io.synod.protocol.StorageId;
 import io.synod.protocol.entry.EntryReader;
 import io.synod.protocol.entry.EntryWriter;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.protocol.membership.Membership;
+import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.DeregisterLearner;
@@ -153,9 +155,12 @@ final class ScriptedCluster {
         round();
     }
 
-    /** From now on acceptors are of another log. */
+    /** From now on acceptors are of another log, and the client's node changes to that log. */
     void beginOtherLog() {
         log = new LogId(LOG.value() + 1);
+        Membership members = Membership.configured(Levels.OLDEST, LAYOUT, Quorums.majority(LAYOUT.acceptors()), 1);
+        client.onMemberships(Memberships.configured(log, members), nowNanos, effects);
+        carryOut();
     }
 
     void stop() {

@@ -32,7 +32,7 @@ class AcceptorTrackerTests {
     private final LearnerHarness harness = new LearnerHarness(LearnerHarness.settings(3, 1)).start();
 
     private int source() {
-        return harness.learner.view(harness.now).valueSource();
+        return harness.learner().view(harness.now).valueSource();
     }
 
     /** Time passes while acceptors send beacons and register the learner. */
@@ -119,7 +119,7 @@ class AcceptorTrackerTests {
 
     @Test
     void aSourceWhoseBatchIsStillArrivingIsKeptButNotForEver() {
-        harness.learner.useLinks(new ReceivingLinks());
+        harness.learner().useLinks(new ReceivingLinks());
         live(1_000 * MILLIS, 0, 1, 2);
         int first = source();
         for (long instance = 1; instance <= 25; instance++) {
@@ -192,7 +192,7 @@ class AcceptorTrackerTests {
     @Test
     void itSaysDelWhenItLeaves() {
         Effects effects = new Effects();
-        harness.learner.onStop(harness.now, effects);
+        harness.learner().onStop(harness.now, effects);
         assertThat(effects.now()).extracting(Effects.Outgoing::message).hasSize(3)
                 .allMatch(DeregisterLearner.class::isInstance);
     }
@@ -202,7 +202,7 @@ class AcceptorTrackerTests {
         LogId other = new LogId(12);
         harness.say(0, new LearnerRegistered(other, 0, 0, false));
         harness.say(1, registered(LOG)).say(2, registered(LOG)).join(LOG);
-        assertThat(harness.learner.logId()).isEqualTo(LOG);
+        assertThat(harness.learner().logId()).isEqualTo(LOG);
         harness.value(1, 1, 1, VALUE).vote(2, 1, 1, VALUE).round();
         assertThat(harness.deliveredInstances()).containsExactly(1L);
     }
@@ -212,23 +212,23 @@ class AcceptorTrackerTests {
         LogId other = new LogId(12);
         harness.say(0, registered(LOG)).say(1, registered(LOG));
         harness.say(2, LearnerHarness.beaconOf(other, 50, 40)).say(2, new Trimmed(41)).round();
-        assertThat(harness.learner.view(harness.now).known()).isZero();
+        assertThat(harness.learner().view(harness.now).known()).isZero();
         harness.from(harness.settings.layout().acceptor(1), 999, LearnerHarness.beaconOf(other, 45, 40));
         harness.join(other);
-        assertThat(harness.learner.logId()).isEqualTo(other);
-        assertThat(harness.learner.view(harness.now).known()).isEqualTo(50);
+        assertThat(harness.learner().logId()).isEqualTo(other);
+        assertThat(harness.learner().view(harness.now).known()).isEqualTo(50);
     }
 
     @Test
     void whatWasLearntOfAFormerLogIsForgottenWhenItJoinsAnother() {
         LogId former = new LogId(12);
         harness.say(0, new LearnerRegistered(former, 500, 900, false)).round();
-        assertThat(harness.learner.logId()).isEqualTo(former);
+        assertThat(harness.learner().logId()).isEqualTo(former);
         harness.from(harness.settings.layout().proposer(0), 7,
                 new Heartbeat(LearnerHarness.LOG, LearnerHarness.ballot(1), 950)).round();
         harness.say(0, registered(LOG)).say(1, registered(LOG)).say(2, registered(LOG)).join(LOG);
-        assertThat(harness.learner.logId()).isEqualTo(LOG);
-        LearnerView view = harness.learner.view(harness.now);
+        assertThat(harness.learner().logId()).isEqualTo(LOG);
+        LearnerView view = harness.learner().view(harness.now);
         assertThat(view.known()).isZero();
         assertThat(view.acceptors()).allMatch(acceptor -> acceptor.trimPoint() == 0);
         harness.decide(1, VALUE).round();
@@ -239,8 +239,8 @@ class AcceptorTrackerTests {
     void anAcceptorOfAnotherLogSaysNothingOfThisOne() {
         harness.say(0, registered(LOG)).say(1, registered(LOG)).round();
         harness.say(2, new LearnerRegistered(new LogId(12), 500, 900, false)).round();
-        assertThat(harness.learner.view(harness.now).known()).isZero();
-        assertThat(harness.learner.view(harness.now).acceptors().get(2).trimPoint()).isZero();
+        assertThat(harness.learner().view(harness.now).known()).isZero();
+        assertThat(harness.learner().view(harness.now).acceptors().get(2).trimPoint()).isZero();
     }
 
     @Test
@@ -257,7 +257,7 @@ class AcceptorTrackerTests {
 
     @Test
     void insideAClientAFormerLogDoesNotSayWhereThisOneIs() {
-        LearnerHarness client = new LearnerHarness(LearnerHarness.clientSettings(3)).start();
+        LearnerHarness client = LearnerHarness.ofClient().start();
         client.say(0, new LearnerRegistered(new LogId(12), 0, 900, false)).round();
         client.from(client.settings.layout().proposer(0), 7,
                 new Heartbeat(LearnerHarness.LOG, LearnerHarness.ballot(1), 950)).round();
@@ -272,7 +272,7 @@ class AcceptorTrackerTests {
         harness.say(0, registered(LOG)).say(1, registered(LOG)).decide(1, VALUE).round();
         Memberships lone = Memberships.configured(new LogId(12),
                 Membership.configured(Levels.OLDEST, new ClusterLayout(1, 1, 1, false), Quorums.majority(1), 1));
-        harness.service(effects -> harness.learner.onMemberships(lone, harness.now, effects));
+        harness.service(effects -> harness.learner().onMemberships(lone, harness.now, effects));
         harness.say(0, registered(LOG)).value(0, 2, 1, VALUE).round();
         assertThat(harness.deliveredInstances()).containsExactly(1L);
         harness.vote(1, 2, 1, VALUE).round();
@@ -295,7 +295,7 @@ class AcceptorTrackerTests {
 
     @Test
     void insideAClientItStartsAtTheHighestWatermarkOfAQuorumThatItIsRegisteredAt() {
-        LearnerHarness client = new LearnerHarness(LearnerHarness.clientSettings(3)).start();
+        LearnerHarness client = LearnerHarness.ofClient().start();
         client.say(0, new LearnerRegistered(LOG, 0, 41, false)).round();
         assertThat(client.outputs(LearnerStarted.class)).isEmpty();
         client.decide(42, VALUE).round();
@@ -336,7 +336,7 @@ class AcceptorTrackerTests {
             }
             replica.pass(50 * LearnerHarness.MILLIS);
         }
-        return replica.learner.view(replica.now).valueSource();
+        return replica.learner().view(replica.now).valueSource();
     }
 
     @Test

@@ -40,7 +40,7 @@ class DeliveredChangesTests {
     }
 
     private static void tell(LearnerHarness harness, Memberships known) {
-        harness.service(effects -> harness.learner.onMemberships(known, harness.now, effects));
+        harness.service(effects -> harness.learner().onMemberships(known, harness.now, effects));
     }
 
     /** When all processes are killed at once, acceptors may remember less than a learner has delivered. */
@@ -70,7 +70,7 @@ class DeliveredChangesTests {
         assertThat(harness.sentToAcceptor(0, RegisterLearner.class).getLast().delivered()).isEqualTo(1);
         tell(harness, FORMED);
         harness.pass(LearnerHarness.MILLIS);
-        assertThat(harness.learner.delivered()).isEqualTo(3);
+        assertThat(harness.learner().delivered()).isEqualTo(3);
         harness.register(3);
         assertThat(harness.pass(1_000 * LearnerHarness.MILLIS).sentToAcceptor(0, Report.class).getLast().held())
                 .isEqualTo(3);
@@ -94,7 +94,7 @@ class DeliveredChangesTests {
         harness.decide(1, change(2)).round();
         for (long instance = 2; instance <= 8; instance++) {
             harness.decide(instance, Bytes.EMPTY).round();
-            harness.service(_ -> harness.learner.stored(harness.learner.delivered()));
+            harness.service(_ -> harness.learner().stored(harness.learner().delivered()));
         }
         assertThat(harness.outputs(LearnerSnapshot.class)).extracting(LearnerSnapshot::instance).first()
                 .isEqualTo(1L + DISTANCE);

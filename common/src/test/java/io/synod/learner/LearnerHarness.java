@@ -16,6 +16,7 @@ import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Message;
 import io.synod.role.Effects;
 import io.synod.role.Output;
+import io.synod.role.Role;
 import io.synod.role.Sender;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ final class LearnerHarness {
     static final long MILLIS = 1_000_000;
 
     final LearnerSettings settings;
-    final Learner learner;
+    private final Role role;
     final List<Output> outputs = new ArrayList<>();
     final List<Effects.Outgoing> sent = new ArrayList<>();
     long now = 1_000 * MILLIS;
@@ -48,18 +49,36 @@ final class LearnerHarness {
     }
 
     LearnerHarness(LearnerSettings settings, LearnerRecovery recovered, LearnerRules rules) {
+        this(settings, new Learner(settings, recovered, new SplittableRandom(1), rules));
+    }
+
+    private LearnerHarness(LearnerSettings settings, Role role) {
         this.settings = settings;
-        this.learner = new Learner(settings, recovered, new SplittableRandom(1), rules);
+        this.role = role;
+    }
+
+    /** Drives the learner of a client of three acceptors. */
+    static LearnerHarness ofClient() {
+        LearnerSettings settings = LearnerSettings.ofClient(new ClusterLayout(3, 1, 1, false), Quorums.majority(3));
+        return new LearnerHarness(settings, new ClientLearner(settings, new SplittableRandom(1)));
+    }
+
+    /** The last instance that the learner has delivered. */
+    long delivered() {
+        return role instanceof Learner configured ? configured.delivered() : clientLearner().delivered();
+    }
+
+    Learner learner() {
+        return (Learner) role;
+    }
+
+    ClientLearner clientLearner() {
+        return (ClientLearner) role;
     }
 
     static LearnerSettings settings(int acceptors, int learners) {
         return LearnerSettings.of(
                 0, new ClusterLayout(acceptors, 1, learners, false), Quorums.majority(acceptors));
-    }
-
-    static LearnerSettings clientSettings(int acceptors) {
-        return LearnerSettings.ofClient(
-                new ClusterLayout(acceptors, 1, 1, false), Quorums.majority(acceptors));
     }
 
     /** A configured learner that is registered at all of three acceptors. */
@@ -72,7 +91,7 @@ final class LearnerHarness {
     }
 
     LearnerHarness start() {
-        return run((time, effects) -> learner.onStart(time, effects));
+        return run((time, effects) -> role.onStart(time, effects));
     }
 
     /** Every acceptor registers the learner. */
@@ -88,7 +107,7 @@ final class LearnerHarness {
     }
 
     LearnerHarness from(NodeId node, long incarnation, Message message) {
-        return run((time, effects) -> learner.onMessage(new Sender(node, incarnation), message, time, effects));
+        return run((time, effects) -> role.onMessage(new Sender(node, incarnation), message, time, effects));
     }
 
     LearnerHarness vote(int acceptor, long instance, long round, Bytes value) {
@@ -124,7 +143,7 @@ final class LearnerHarness {
     }
 
     LearnerHarness round() {
-        return run((time, effects) -> learner.onRound(time, effects));
+        return run((time, effects) -> role.onRound(time, effects));
     }
 
     /** Lets time pass in steps of a tenth of a millisecond, with a round whenever the learner has asked for one. */
@@ -132,7 +151,7 @@ final class LearnerHarness {
         long end = now + nanos;
         while (now < end) {
             now = Math.min(end, now + MILLIS / 10);
-            if (learner.nextDeadlineNanos() <= now) {
+            if (role.nextDeadlineNanos() <= now) {
                 round();
             }
         }
@@ -147,7 +166,7 @@ final class LearnerHarness {
     /** The learner's node changes to a log. */
     LearnerHarness join(LogId log) {
         Membership members = Membership.configured(Levels.OLDEST, settings.layout(), settings.quorums(), 1);
-        return service(effects -> learner.onMemberships(Memberships.configured(log, members), now, effects));
+        return service(effects -> role.onMemberships(Memberships.configured(log, members), now, effects));
     }
 
     private interface Step {

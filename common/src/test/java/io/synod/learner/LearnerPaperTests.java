@@ -283,7 +283,7 @@ class LearnerPaperTests {
         harness.say(0, new Accepted(LearnerHarness.ballot(1), 1, value.checksum(), Batches.of("y")));
         harness.vote(1, 1, 1, value).vote(2, 1, 1, value).round();
         assertThat(harness.deliveredInstances()).isEmpty();
-        assertThat(harness.learner.view(harness.now).counters().droppedVotes()).isEqualTo(1);
+        assertThat(harness.learner().view(harness.now).counters().droppedVotes()).isEqualTo(1);
     }
 
     private static <T> void sequences(List<T> domain, int length, Consumer<List<T>> check) {

@@ -50,9 +50,9 @@ class LogLevelTests {
     void whatAPeerGivesInOnePartIsReadAtTheLevelOfEachInstance() {
         LearnerHarness harness =
                 new LearnerHarness(LearnerHarness.settings(3, 2).withCatchUp(true)).start().register(0);
-        harness.service(effects -> harness.learner.learn(LearnerHarness.LOG, 1, LOG, harness.now, effects));
-        assertThat(harness.learner.delivered()).isEqualTo(LOG.size());
-        assertThat(harness.learner.view(harness.now).counters().malformed()).isEqualTo(2);
+        harness.service(effects -> harness.learner().learn(LearnerHarness.LOG, 1, LOG, harness.now, effects));
+        assertThat(harness.learner().delivered()).isEqualTo(LOG.size());
+        assertThat(harness.learner().view(harness.now).counters().malformed()).isEqualTo(2);
     }
 
     @Test

@@ -24,8 +24,8 @@ class OwnSessionsTests {
     private static final SessionId OTHER = new SessionId(1, 1);
     private static final Bytes OPENING = Batches.batch().open(7, 10).bytes();
 
-    private static SessionTable table() {
-        SessionTable table = SessionTable.ofClient(SessionLimits.FLOOR, new LearnerRules());
+    private static ClientSessions table() {
+        ClientSessions table = new ClientSessions(SessionLimits.FLOOR, new LearnerRules());
         table.expectNonce(7, -7);
         table.apply(1, OPENING);
         table.useEnvelopes(true);
@@ -38,9 +38,9 @@ class OwnSessionsTests {
 
     @Test
     void summariesGiveTheSameOutcomesAndTheSameCountOfOtherSessionsAsWholeBatches() {
-        SessionTable ofBatches = table();
-        SessionTable ofSummaries = table();
-        Session own = ofBatches.open().iterator().next();
+        ClientSessions ofBatches = table();
+        ClientSessions ofSummaries = table();
+        OwnSession own = ofBatches.open().iterator().next();
         SplittableRandom random = new SplittableRandom(1);
         for (long instance = 2; instance < 3_000; instance++) {
             Batches entries = Batches.batch();
@@ -56,7 +56,7 @@ class OwnSessionsTests {
             assertThat(ofSummaries.apply(instance, envelopesFor(OWN, batch)))
                     .isEqualTo(ofBatches.apply(instance, batch));
             assertThat(ofSummaries.events()).isEqualTo(ofBatches.events());
-            Session summarized = ofSummaries.open().iterator().next();
+            OwnSession summarized = ofSummaries.open().iterator().next();
             assertThat(summarized.othersUsed).isEqualTo(own.othersUsed);
             assertThat(summarized.sessionsCostThen).isEqualTo(own.sessionsCostThen);
         }
@@ -64,8 +64,8 @@ class OwnSessionsTests {
     }
 
     private static LearnerHarness clientWithSession(boolean hasLinks) {
-        LearnerHarness client = new LearnerHarness(LearnerHarness.clientSettings(3));
-        client.learner.useLinks(new Links() {
+        LearnerHarness client = LearnerHarness.ofClient();
+        client.clientLearner().useLinks(new Links() {
             @Override
             public boolean areUsed() {
                 return hasLinks;
@@ -76,7 +76,7 @@ class OwnSessionsTests {
                 return LinkState.NONE;
             }
         });
-        client.start().register(0).learner.expectNonce(7, -7);
+        client.start().register(0).clientLearner().expectNonce(7, -7);
         client.forget();
         return client.decide(1, OPENING).round();
     }
@@ -96,7 +96,7 @@ class OwnSessionsTests {
         client.say(0, new Accepted(LearnerHarness.ballot(1), 2, batch.checksum(), envelopesFor(OTHER, batch), true))
                 .vote(1, 2, 1, batch).round().pass(30 * LearnerHarness.MILLIS);
 
-        assertThat(client.learner.delivered()).isEqualTo(1);
+        assertThat(client.clientLearner().delivered()).isEqualTo(1);
         assertThat(client.sentToAcceptor(0, OwnSessions.class)).hasSize(2);
         assertThat(client.sent(ResendRequest.class)).contains(new ResendRequest(2, 2, true, true));
         assertThat(client.value(0, 2, 1, batch).round().deliveredInstances()).containsExactly(2L);

@@ -21,11 +21,11 @@ class PeerCatchUpTests {
         Bytes other = Batches.batch().genesis(10, 10, 1_000).open(6, 10).bytes();
         harness.vote(0, 1, 1, decided).vote(1, 1, 1, decided);
         harness.service(effects -> assertThat(
-                harness.learner.learn(LearnerHarness.LOG, 1, List.of(other), harness.now, effects).accepted())
+                harness.learner().learn(LearnerHarness.LOG, 1, List.of(other), harness.now, effects).accepted())
                 .isFalse());
         assertThat(harness.deliveredInstances()).isEmpty();
         harness.service(effects -> assertThat(
-                harness.learner.learn(LearnerHarness.LOG, 1, List.of(decided), harness.now, effects).accepted())
+                harness.learner().learn(LearnerHarness.LOG, 1, List.of(decided), harness.now, effects).accepted())
                 .isTrue());
         assertThat(harness.deliveredInstances()).containsExactly(1L);
     }

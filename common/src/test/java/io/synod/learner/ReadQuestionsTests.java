@@ -22,7 +22,7 @@ class ReadQuestionsTests {
     private final LearnerHarness harness = LearnerHarness.registered();
 
     private long ask() {
-        long number = harness.learner.askReadPoint();
+        long number = harness.learner().askReadPoint();
         harness.round();
         return number;
     }
@@ -57,7 +57,7 @@ class ReadQuestionsTests {
     void m11SoManyAnswersAreNeededThatOneIsOfEveryQuorumThatDecides() {
         LearnerSettings settings = LearnerSettings.of(0, new ClusterLayout(5, 1, 1, false), new Quorums(5, 4, 2));
         LearnerHarness flexible = new LearnerHarness(settings).start().register(0);
-        long read = flexible.learner.askReadPoint();
+        long read = flexible.learner().askReadPoint();
         flexible.round();
         for (int acceptor = 0; acceptor < 4; acceptor++) {
             assertThat(flexible.outputs(ReadPoint.class)).as("%d answers", acceptor).isEmpty();
@@ -68,8 +68,8 @@ class ReadQuestionsTests {
 
     @Test
     void m12OneQuestionServesAllThatCameBeforeItAndNoneThatCameLater() {
-        long first = harness.learner.askReadPoint();
-        assertThat(harness.learner.askReadPoint()).isEqualTo(first);
+        long first = harness.learner().askReadPoint();
+        assertThat(harness.learner().askReadPoint()).isEqualTo(first);
         harness.round();
         long later = ask();
         assertThat(later).isEqualTo(first + 1);
@@ -90,7 +90,7 @@ class ReadQuestionsTests {
     void m12AnswersOfAnotherLogOrOfAReplacedStoreDoNotCount() {
         Membership configured = Membership.configured(1, new ClusterLayout(3, 1, 1, false), Quorums.majority(3), 1);
         Membership formed = configured.formed(List.of(STORE, STORE, STORE));
-        harness.service(effects -> harness.learner.onMemberships(
+        harness.service(effects -> harness.learner().onMemberships(
                 new Memberships(LearnerHarness.LOG, LogId.UNKNOWN, formed, 1, null, 1), harness.now, effects));
         long read = ask();
         answer(0, read, 0);
@@ -111,9 +111,9 @@ class ReadQuestionsTests {
                         Member.of(3).withStorageId(STORE)),
                 formed.proposers(), formed.learners());
         Memberships before = new Memberships(LearnerHarness.LOG, LogId.UNKNOWN, formed, 1, null, 1);
-        harness.service(effects -> harness.learner.onMemberships(before, harness.now, effects));
+        harness.service(effects -> harness.learner().onMemberships(before, harness.now, effects));
         long read = ask();
-        harness.service(effects -> harness.learner.onMemberships(before.decided(next, 1, 0), harness.now, effects));
+        harness.service(effects -> harness.learner().onMemberships(before.decided(next, 1, 0), harness.now, effects));
         harness.round();
         answer(0, read, 0);
         answer(1, read, 0);
@@ -147,7 +147,7 @@ class ReadQuestionsTests {
         long read = ask();
         answer(0, read, 4);
         answer(1, read, 0);
-        assertThat(harness.learner.readWait().instance()).isEqualTo(4);
+        assertThat(harness.learner().readWait().instance()).isEqualTo(4);
         harness.forget();
         harness.pass(300 * LearnerHarness.MILLIS);
         assertThat(harness.sentToAcceptor(2, ReadQuestion.class)).isNotEmpty();
@@ -159,13 +159,13 @@ class ReadQuestionsTests {
     @Test
     void theNumbersOfTwoIncarnationsDiffer() {
         assertThat(new Learner(harness.settings, LearnerRecovery.empty(STORE), new java.util.SplittableRandom(2))
-                .askReadPoint()).isNotEqualTo(harness.learner.askReadPoint());
+                .askReadPoint()).isNotEqualTo(harness.learner().askReadPoint());
     }
 
     @Test
     void aLearnerThatStoppedServesNoRead() {
         long read = ask();
-        harness.service(effects -> harness.learner.storeFailed("disk", effects));
+        harness.service(effects -> harness.learner().storeFailed("disk", effects));
         answer(0, read, 0);
         answer(1, read, 0);
         assertThat(served()).isEmpty();

@@ -123,7 +123,7 @@ class RememberedKeysTests {
 
     @Test
     void theLearnerInsideAClientSaysOnlyThatTheTurnCame() {
-        SessionTable own = SessionTable.ofClient(SessionLimits.FLOOR, new LearnerRules());
+        ClientSessions own = new ClientSessions(SessionLimits.FLOOR, new LearnerRules());
         own.expectNonce(7, -7);
         own.apply(1, opening(100, 10).bytes());
         assertThat(Batches.texts(own.apply(2, Batches.batch().keyed(FIRST, 1, "k", "a").bytes())))
@@ -131,7 +131,6 @@ class RememberedKeysTests {
         assertThat(Batches.texts(own.apply(
                 3, Batches.batch().keyed(FIRST, 2, "k", "a").values(FIRST, 3, "b").bytes())))
                 .containsExactly("1/1#2@-1=a", "1/1#3@-1=b");
-        assertThat(own.keys().size()).isZero();
     }
 
     @Test

@@ -68,14 +68,14 @@ class RepairTests {
 
     @Test
     void patienceFollowsHowLongGapsTakeToCloseByThemselves() {
-        long before = harness.learner.view(harness.now).patienceMicros();
+        long before = harness.learner().view(harness.now).patienceMicros();
         for (long instance = 1; instance <= 400; instance += 2) {
             harness.decide(instance + 1, VALUE).round();
             harness.pass(9 * MILLIS / 10);
             harness.decide(instance, VALUE).round();
         }
         assertThat(harness.sent(ResendRequest.class)).isEmpty();
-        assertThat(harness.learner.view(harness.now).patienceMicros()).isGreaterThan(before + 800);
+        assertThat(harness.learner().view(harness.now).patienceMicros()).isGreaterThan(before + 800);
     }
 
     @Test
@@ -104,7 +104,7 @@ class RepairTests {
             harness.pass(60 * MILLIS);
             harness.decide(instance, VALUE).round();
         }
-        assertThat(harness.learner.view(harness.now).patienceMicros()).isLessThan(3_000);
+        assertThat(harness.learner().view(harness.now).patienceMicros()).isLessThan(3_000);
     }
 
     @Test
@@ -135,7 +135,7 @@ class RepairTests {
         heartbeat(5_000);
         long start = harness.now;
         long asked = 0;
-        while (harness.learner.delivered() < 5_000) {
+        while (harness.learner().delivered() < 5_000) {
             harness.pass(MILLIS / 10);
             List<ResendRequest> requests = List.copyOf(harness.sentToAcceptor(1, ResendRequest.class));
             harness.forget();
@@ -150,7 +150,7 @@ class RepairTests {
             assertThat(harness.now - start).isLessThan(500 * MILLIS);
         }
         assertThat(asked).isLessThan(60);
-        assertThat(harness.learner.view(harness.now).counters().droppedVotes()).isZero();
+        assertThat(harness.learner().view(harness.now).counters().droppedVotes()).isZero();
     }
 
     @Test
@@ -185,7 +185,7 @@ class RepairTests {
         assertThat(harness.outputs(LearnerStopped.class))
                 .extracting(LearnerStopped::reason, LearnerStopped::delivered)
                 .containsExactly(tuple(LearnerStopped.Reason.BELOW_TRIM, 1L));
-        assertThat(harness.learner.view(harness.now).state()).isEqualTo(LearnerView.State.BELOW_TRIM);
+        assertThat(harness.learner().view(harness.now).state()).isEqualTo(LearnerView.State.BELOW_TRIM);
         harness.decide(2, VALUE).round();
         assertThat(harness.deliveredInstances()).containsExactly(1L);
     }
@@ -208,7 +208,7 @@ class RepairTests {
 
     @Test
     void aLearnerTurnsToAPeerIfOnlyASilentAcceptorHasTheDecidedBatch() {
-        LearnerHarness waiting = withoutBatchOfAcceptorZero(LearnerHarness.settings(3, 2).withCatchUp(true), false);
+        LearnerHarness waiting = withoutBatchOfAcceptorZero(new LearnerHarness(LearnerHarness.settings(3, 2).withCatchUp(true)), false);
 
         assertThat(waiting.outputs(LearnerNotice.PeerNeeded.class)).extracting(LearnerNotice.PeerNeeded::next)
                 .containsExactly(1L);
@@ -216,7 +216,7 @@ class RepairTests {
 
     @Test
     void aClientGivesUpIfOnlyASilentAcceptorHasTheDecidedBatch() {
-        LearnerHarness waiting = withoutBatchOfAcceptorZero(LearnerHarness.clientSettings(3), false);
+        LearnerHarness waiting = withoutBatchOfAcceptorZero(LearnerHarness.ofClient(), false);
 
         assertThat(waiting.outputs(LearnerStopped.class)).extracting(LearnerStopped::reason)
                 .containsExactly(LearnerStopped.Reason.BELOW_TRIM);
@@ -224,18 +224,18 @@ class RepairTests {
 
     @Test
     void theDecidedBatchIsAwaitedIfItsAcceptorSpeaksOrNobodyElseCanSupplyIt() {
-        for (LearnerHarness waiting : List.of(withoutBatchOfAcceptorZero(LearnerHarness.clientSettings(3), true),
-                withoutBatchOfAcceptorZero(LearnerHarness.settings(3, 1), false))) {
+        for (LearnerHarness waiting : List.of(withoutBatchOfAcceptorZero(LearnerHarness.ofClient(), true),
+                withoutBatchOfAcceptorZero(new LearnerHarness(LearnerHarness.settings(3, 1)), false))) {
             waiting.value(0, 1, 1, VALUE).round();
 
             assertThat(waiting.outputs(LearnerStopped.class)).isEmpty();
-            assertThat(waiting.learner.delivered()).isEqualTo(1);
+            assertThat(waiting.delivered()).isEqualTo(1);
         }
     }
 
     /** Acceptors 0 and 2 decide instance 1, whose batch does not arrive. Acceptors 1 and 2 then trim the instance. */
-    private static LearnerHarness withoutBatchOfAcceptorZero(LearnerSettings settings, boolean zeroSpeaks) {
-        LearnerHarness waiting = new LearnerHarness(settings).start().register(0);
+    private static LearnerHarness withoutBatchOfAcceptorZero(LearnerHarness waiting, boolean zeroSpeaks) {
+        waiting.start().register(0);
         waiting.vote(0, 1, 1, VALUE).vote(2, 1, 1, VALUE).round();
         for (int i = 0; i < 200; i++) {
             if (zeroSpeaks) {
@@ -294,7 +294,7 @@ class RepairTests {
                 .start()
                 .register(0);
         small.decide(2, large).decide(3, large).round();
-        assertThat(small.learner.view(small.now).windowBytes()).isLessThanOrEqualTo(1_000);
+        assertThat(small.learner().view(small.now).windowBytes()).isLessThanOrEqualTo(1_000);
         small.decide(1, large).round();
         assertThat(small.deliveredInstances()).containsExactly(1L, 2L);
         small.pass(3 * MILLIS);
@@ -312,7 +312,7 @@ class RepairTests {
             small.decide(instance, VALUE);
         }
         small.decide(1, VALUE).round();
-        assertThat(small.learner.delivered()).isEqualTo(8);
+        assertThat(small.learner().delivered()).isEqualTo(8);
         small.beacon(0, 20, 0).round();
         small.pass(3 * MILLIS);
         assertThat(small.sent(ResendRequest.class)).hasSize(3).allMatch(ask -> ask.first() == 9 && ask.last() == 16);

@@ -63,13 +63,13 @@ class ReportsTests {
                     new Report(new StorageId(1, learner), former, 1_024, List.of(new PrefixHash(1_024, 5))));
         }
         harness.join(LOG).say(0, new LearnerRegistered(LOG, 0, 0, false)).register(0);
-        assertThat(harness.learner.logId()).isEqualTo(LOG);
+        assertThat(harness.learner().logId()).isEqualTo(LOG);
         for (long instance = 1; instance <= 1_100; instance++) {
             harness.decide(instance, Bytes.EMPTY);
         }
         harness.round();
         assertThat(harness.outputs(LearnerStopped.class)).isEmpty();
-        assertThat(harness.learner.delivered()).isEqualTo(1_100);
+        assertThat(harness.learner().delivered()).isEqualTo(1_100);
     }
 
     @Test
@@ -132,12 +132,12 @@ class ReportsTests {
     void aLearnerWhoseLogMayBeWrongHasNothingDueAfterItsLastReport() {
         LearnerHarness harness = harness(2);
         report(harness, 1, other(own(harness)));
-        assertThat(harness.learner.nextDeadlineNanos()).isBetween(harness.now, harness.now + LEASE);
+        assertThat(harness.learner().nextDeadlineNanos()).isBetween(harness.now, harness.now + LEASE);
         harness.now += 4 * LEASE;
         harness.forget();
         harness.round();
         assertThat(harness.sent(Report.class)).isEmpty();
-        assertThat(harness.learner.nextDeadlineNanos()).isEqualTo(Long.MAX_VALUE);
+        assertThat(harness.learner().nextDeadlineNanos()).isEqualTo(Long.MAX_VALUE);
     }
 
     /** S9: what a log that may be wrong holds is nothing to trim by. */
@@ -234,7 +234,7 @@ class ReportsTests {
 
     @Test
     void aClientsLearnerNeitherReportsNorCompares() {
-        LearnerHarness client = new LearnerHarness(LearnerHarness.clientSettings(3)).start().register(0);
+        LearnerHarness client = LearnerHarness.ofClient().start().register(0);
         for (long instance = 1; instance <= 1_100; instance++) {
             client.decide(instance, Bytes.EMPTY);
         }
@@ -242,6 +242,6 @@ class ReportsTests {
         client.pass(2 * LEASE);
         assertThat(client.sent(Report.class)).isEmpty();
         assertThat(client.deliveredInstances()).isEmpty();
-        assertThat(client.learner.delivered()).isEqualTo(1_100);
+        assertThat(client.clientLearner().delivered()).isEqualTo(1_100);
     }
 }

@@ -86,7 +86,7 @@ class SessionTableTests {
     /** A client does not see what others buffer, so it gives up before learners can have ended its session. */
     @Test
     void l2AClientGivesUpASessionThatMayHaveWaitedLongest() {
-        SessionTable own = SessionTable.ofClient(SessionLimits.FLOOR, new LearnerRules());
+        ClientSessions own = new ClientSessions(SessionLimits.FLOOR, new LearnerRules());
         own.expectNonce(7, -7);
         own.apply(1, Batches.batch().genesis(10, 100, 100).open(7, 100).bytes());
         own.apply(2, Batches.batch().values(FIRST, 2, "b").bytes());
@@ -266,7 +266,7 @@ class SessionTableTests {
         int renewals = 0;
         for (int seed = 0; seed < 3_000; seed++) {
             RandomLog log = new RandomLog(new SplittableRandom(seed));
-            SessionTable own = SessionTable.ofClient(log.limits, new LearnerRules());
+            ClientSessions own = new ClientSessions(log.limits, new LearnerRules());
             ReferenceSessions reference = new ReferenceSessions(log.limits);
             List<SessionId> mine = new ArrayList<>();
             int startsAt = 1 + seed % 20;
@@ -315,7 +315,7 @@ class SessionTableTests {
     @Test
     void sessionsThatOnlyRenewEachOtherComeToRest() {
         SessionLimits floor = new SessionLimits(16, 10, 1_000_000, 1);
-        SessionTable own = SessionTable.ofClient(floor, new LearnerRules());
+        ClientSessions own = new ClientSessions(floor, new LearnerRules());
         long instance = 1;
         for (long nonce = 0; nonce < 12; nonce++) {
             own.expectNonce(nonce, -nonce);
@@ -341,10 +341,10 @@ class SessionTableTests {
             asking.addAll(asks(own));
         }
         assertThat(asking).as("with strangers' openings they ask again").isNotEmpty();
-        assertThat(own.size()).isEqualTo(12);
+        assertThat(own.ids().size()).isEqualTo(12);
     }
 
-    private static List<SessionId> asks(SessionTable table) {
+    private static List<SessionId> asks(ClientSessions table) {
         return table.events().stream().filter(SessionNeedsRenewal.class::isInstance)
                 .map(event -> ((SessionNeedsRenewal) event).session()).toList();
     }

@@ -67,9 +67,9 @@ class SnapshotSlicesTests {
                 .start().register(0);
         harness.decide(1, log().get(0)).decide(2, log().get(1)).round();
         while (harness.outputs(LearnerSnapshot.class).isEmpty()) {
-            assertThat(harness.learner.nextDeadlineNanos()).isLessThanOrEqualTo(harness.now);
+            assertThat(harness.learner().nextDeadlineNanos()).isLessThanOrEqualTo(harness.now);
             harness.round();
         }
-        assertThat(harness.learner.nextDeadlineNanos()).isGreaterThan(harness.now);
+        assertThat(harness.learner().nextDeadlineNanos()).isGreaterThan(harness.now);
     }
 }

@@ -53,9 +53,9 @@ class StoringTests {
         harness.decide(1, opening()).decide(2, value(1)).decide(3, value(2)).round();
         assertThat(harness.deliveredInstances()).containsExactly(1L, 2L, 3L);
         assertThat(reported(harness)).isZero();
-        harness.service(_ -> harness.learner.stored(2));
+        harness.service(_ -> harness.learner().stored(2));
         assertThat(reported(harness)).isEqualTo(2);
-        harness.service(_ -> harness.learner.stored(3));
+        harness.service(_ -> harness.learner().stored(3));
         assertThat(reported(harness)).isEqualTo(3);
     }
 
@@ -68,9 +68,9 @@ class StoringTests {
         }
         harness.round();
         assertThat(harness.deliveredInstances()).hasSize(6);
-        harness.service(_ -> harness.learner.stored(2));
+        harness.service(_ -> harness.learner().stored(2));
         assertThat(harness.deliveredInstances()).hasSize(8);
-        harness.service(_ -> harness.learner.stored(8));
+        harness.service(_ -> harness.learner().stored(8));
         assertThat(harness.deliveredInstances()).hasSize(10);
     }
 
@@ -78,13 +78,13 @@ class StoringTests {
     @Test
     void whileTheDiskIsNearlyFullNothingIsDelivered() {
         LearnerHarness harness = harness();
-        harness.service(_ -> harness.learner.diskNearlyFull(true));
+        harness.service(_ -> harness.learner().diskNearlyFull(true));
         harness.decide(1, opening()).round();
         assertThat(harness.deliveredInstances()).isEmpty();
-        assertThat(harness.learner.view(harness.now).detail()).contains("nearly full");
-        harness.service(_ -> harness.learner.diskNearlyFull(false));
+        assertThat(harness.learner().view(harness.now).detail()).contains("nearly full");
+        harness.service(_ -> harness.learner().diskNearlyFull(false));
         assertThat(harness.deliveredInstances()).containsExactly(1L);
-        assertThat(harness.learner.view(harness.now).detail()).isNull();
+        assertThat(harness.learner().view(harness.now).detail()).isNull();
     }
 
     /** F06: a snapshot of a peer is not taken either, for which there is no room. */
@@ -96,21 +96,21 @@ class StoringTests {
         for (int acceptor = 0; acceptor < 3; acceptor++) {
             harness.beacon(acceptor, 9, 8);
         }
-        harness.round().service(_ -> harness.learner.diskNearlyFull(true));
+        harness.round().service(_ -> harness.learner().diskNearlyFull(true));
         harness.service(effects -> assertThat(restore(harness, snapshot, effects)).isFalse());
-        harness.service(_ -> harness.learner.diskNearlyFull(false));
+        harness.service(_ -> harness.learner().diskNearlyFull(false));
         harness.service(effects -> assertThat(restore(harness, snapshot, effects)).isTrue());
-        assertThat(harness.learner.delivered()).isEqualTo(8);
+        assertThat(harness.learner().delivered()).isEqualTo(8);
     }
 
     private static boolean restore(LearnerHarness harness, LearnerSnapshot snapshot, Effects effects) {
-        return harness.learner.restore(snapshot, harness.learner.read(snapshot), effects).accepted();
+        return harness.learner().restore(snapshot, harness.learner().read(snapshot), effects).accepted();
     }
 
     @Test
     void f05AStoreThatFailedStopsTheLearner() {
         LearnerHarness harness = harness();
-        harness.service(effects -> harness.learner.storeFailed("EIO", effects));
+        harness.service(effects -> harness.learner().storeFailed("EIO", effects));
         assertThat(harness.outputs(LearnerStopped.class)).singleElement().satisfies(stopped -> {
             assertThat(stopped.reason()).isEqualTo(LearnerStopped.Reason.STORE_FAILED);
             assertThat(stopped.detail()).contains("EIO");
@@ -125,7 +125,7 @@ class StoringTests {
         before.decide(1, opening()).round();
         for (long instance = 2; instance <= instances; instance++) {
             long stored = instance - 1;
-            before.service(_ -> before.learner.stored(stored)).decide(instance, value(instance - 1)).round();
+            before.service(_ -> before.learner().stored(stored)).decide(instance, value(instance - 1)).round();
         }
         return before;
     }
@@ -210,21 +210,21 @@ class StoringTests {
     @Test
     void s9WhatCannotBeReadAnyMoreIsNotDurableAndThatVoidsWhatWasReported() {
         LearnerHarness harness = before(6);
-        harness.service(_ -> harness.learner.stored(6));
+        harness.service(_ -> harness.learner().stored(6));
         assertThat(reported(harness)).isEqualTo(6);
         StorageId before = harness.sentToAcceptor(0, Report.class).getLast().storageId();
         StorageId renewed = new StorageId(before.generation() + 1, 77);
         StoreDamage damage = new StoreDamage(4, 5, "a bit flipped in 000012.sst");
-        harness.service(_ -> harness.learner.storeDamaged(damage, renewed.random()));
+        harness.service(_ -> harness.learner().storeDamaged(damage, renewed.random()));
         assertThat(reported(harness)).isEqualTo(3);
         assertThat(harness.sentToAcceptor(0, Report.class).getLast().storageId()).isEqualTo(renewed);
-        assertThat(harness.learner.view(harness.now).damage()).contains("instances 4 to 5", "000012.sst");
+        assertThat(harness.learner().view(harness.now).damage()).contains("instances 4 to 5", "000012.sst");
 
         harness.decide(7, value(6)).round();
         assertThat(harness.deliveredInstances()).as("what comes is delivered").contains(7L);
-        harness.service(_ -> harness.learner.stored(7));
+        harness.service(_ -> harness.learner().stored(7));
         assertThat(reported(harness)).isEqualTo(3);
-        harness.service(_ -> harness.learner.storeDamaged(damage.with(9), 78));
+        harness.service(_ -> harness.learner().storeDamaged(damage.with(9), 78));
         assertThat(reported(harness)).isEqualTo(3);
         assertThat(harness.sentToAcceptor(0, Report.class).getLast().storageId()).as("no less is durable")
                 .isEqualTo(renewed);
@@ -258,7 +258,7 @@ class StoringTests {
             assertThat(report.storageId()).as("which voids what was reported").isNotEqualTo(sound.storageId());
             assertThat(report.hashes()).as("others may be right by now").isEmpty();
         });
-        assertThat(harness.learner.view(harness.now).state()).isEqualTo(LearnerView.State.HASH_DIFFERS);
-        assertThat(harness.learner.view(harness.now).delivered()).isEqualTo(6);
+        assertThat(harness.learner().view(harness.now).state()).isEqualTo(LearnerView.State.HASH_DIFFERS);
+        assertThat(harness.learner().view(harness.now).delivered()).isEqualTo(6);
     }
 }

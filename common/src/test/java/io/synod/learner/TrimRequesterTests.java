@@ -33,13 +33,13 @@ class TrimRequesterTests {
 
     private static void deliver(LearnerHarness harness, int count, Bytes value) {
         for (int i = 0; i < count; i++) {
-            harness.decide(harness.learner.delivered() + 1, value).round();
+            harness.decide(harness.learner().delivered() + 1, value).round();
         }
     }
 
     private static TrimOutcome ask(LearnerHarness harness, long instance, TrimState... states) {
         Effects effects = new Effects();
-        harness.learner.requestTrim(4, instance, List.of(), harness.now, effects);
+        harness.learner().requestTrim(4, instance, List.of(), harness.now, effects);
         harness.outputs.addAll(effects.outputs());
         harness.round();
         for (int acceptor = 0; acceptor < states.length; acceptor++) {
@@ -271,7 +271,7 @@ class TrimRequesterTests {
         deliver(harness, 500, Bytes.EMPTY);
         harness.forget();
         Effects effects = new Effects();
-        harness.learner.requestTrim(4, 400, List.of(1), harness.now, effects);
+        harness.learner().requestTrim(4, 400, List.of(1), harness.now, effects);
         harness.round();
         TrimRequest without = new TrimRequest(LearnerHarness.LOG, 400, List.of(1), GONE);
         assertThat(harness.sentToAcceptor(2, TrimRequest.class)).containsExactly(without);
@@ -301,7 +301,7 @@ class TrimRequesterTests {
     void acceptorsThatRestartedAreAskedUntilTheyLeaveOutWhomTheyLeftOut() {
         LearnerHarness harness = harness(LearnerSettings.Trim.NEVER.withAllowed(true));
         deliver(harness, 50, Bytes.EMPTY);
-        harness.service(effects -> harness.learner.requestTrim(4, 40, List.of(1), harness.now, effects));
+        harness.service(effects -> harness.learner().requestTrim(4, 40, List.of(1), harness.now, effects));
         for (int acceptor = 0; acceptor < 3; acceptor++) {
             harness.say(acceptor, new TrimState(40, 40, List.of(1), List.of(50L, 17L)));
         }
@@ -332,7 +332,7 @@ class TrimRequesterTests {
         LearnerHarness harness = harness(trimming(true, 500, 1L << 30, 100));
         deliver(harness, 500, Bytes.EMPTY);
         TrimState refused = new TrimState(400, 17, List.of(), List.of(500L, 17L));
-        harness.learner.requestTrim(4, 400, List.of(1), harness.now, new Effects());
+        harness.learner().requestTrim(4, 400, List.of(1), harness.now, new Effects());
         harness.round().say(0, refused).say(2, refused).pass(2_000 * MILLIS);
         TrimOutcome outcome = harness.outputs(TrimOutcome.class).getLast();
         assertThat(outcome.kind()).isEqualTo(TrimOutcome.Kind.BLOCKED);
@@ -348,7 +348,7 @@ class TrimRequesterTests {
         LearnerHarness harness = harness(trimming(true, 500, 1L << 30, 100));
         deliver(harness, 50, Bytes.EMPTY);
         harness.forget();
-        harness.learner.requestTrim(4, 40, List.of(0, 2), harness.now, new Effects());
+        harness.learner().requestTrim(4, 40, List.of(0, 2), harness.now, new Effects());
         harness.round();
         assertThat(harness.sentToAcceptor(2, TrimRequest.class)).containsExactly(trim(40));
     }

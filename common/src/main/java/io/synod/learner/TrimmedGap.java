@@ -1,32 +1,30 @@
 package io.synod.learner;
 
-import io.synod.protocol.Bytes;
 import io.synod.role.Effects;
-import java.util.List;
 
 /**
- * Decides whether the acceptors can still supply the learner's next instance. If they cannot, the learner catches up
- * from another learner (a peer). The learner first takes the peer's snapshot, if that snapshot is ahead of the
- * learner's position. Then it takes the peer's log after that snapshot, instance by instance.
+ * Decides whether the acceptors can still supply a learner's next instance (rule S12). If they cannot, a configured
+ * learner catches up from another learner (a peer), and a client starts a new learner at the end of the log.
  */
-final class PeerCatchUp {
+final class TrimmedGap {
 
     private final LearnerSettings settings;
     private final AcceptorTracker acceptors;
     private final VoteWindow window;
     private final Repair repair;
-    private final Delivery delivery;
+    private final boolean hasOtherSource;
 
     private boolean needed;
     private boolean checkDue;
 
-    PeerCatchUp(LearnerSettings settings, AcceptorTracker acceptors, VoteWindow window, Repair repair,
-            Delivery delivery) {
+    /** @param hasOtherSource whether the learner can go on without an instance that the acceptors do not supply */
+    TrimmedGap(LearnerSettings settings, AcceptorTracker acceptors, VoteWindow window, Repair repair,
+            boolean hasOtherSource) {
         this.settings = settings;
         this.acceptors = acceptors;
         this.window = window;
         this.repair = repair;
-        this.delivery = delivery;
+        this.hasOtherSource = hasOtherSource;
     }
 
     /** Whether acceptors have trimmed the instance that the learner needs next, so that a peer must supply it. */
@@ -105,7 +103,7 @@ final class PeerCatchUp {
      * learner with catching up turned off can do neither, so it keeps waiting for a silent acceptor to come back.
      */
     private boolean maySendVote(int acceptor, long nowNanos) {
-        return !(repair.hasAskedOften() && (hasOtherSource() || acceptors.speaks(acceptor, nowNanos)));
+        return !(repair.hasAskedOften() && (hasOtherSource || acceptors.speaks(acceptor, nowNanos)));
     }
 
     /**
@@ -115,11 +113,7 @@ final class PeerCatchUp {
      * configured learner with catching up turned off. It has no alternative, and keeps waiting.
      */
     private boolean maySendBatch(int acceptor, long nowNanos) {
-        return !repair.hasAskedOften() || acceptors.speaks(acceptor, nowNanos) || !hasOtherSource();
-    }
-
-    private boolean hasOtherSource() {
-        return settings.catchUp() || settings.ownSessions();
+        return !repair.hasAskedOften() || acceptors.speaks(acceptor, nowNanos) || !hasOtherSource;
     }
 
     /**
@@ -128,39 +122,5 @@ final class PeerCatchUp {
      */
     boolean asksAcceptors() {
         return !needed || acceptors.mayAnyHave(window.next());
-    }
-
-    /**
-     * Continues from a peer's snapshot of this log, and returns whether the snapshot was used. The snapshot is used
-     * only if the learner needs a peer and the snapshot is ahead of the learner. It is not used while delivery has to
-     * wait ({@link Delivery#hasRoom}).
-     */
-    boolean restore(LearnerSnapshot snapshot, LogState state, Effects effects) {
-        if (!needed || !delivery.hasRoom() || snapshot.instance() < window.next()) {
-            return false;
-        }
-        delivery.restore(snapshot, state, effects);
-        window.start(snapshot.instance() + 1);
-        checkSoon();
-        return true;
-    }
-
-    /**
-     * Delivers a peer's batches from this learner's next instance on, as long as delivery has room. Returns false if a
-     * batch differs from the batch that a quorum of acceptors has voted for, which means that the peer's log is wrong.
-     */
-    boolean learn(long first, List<Bytes> batches, long nowNanos, Effects effects) {
-        for (int i = 0; i < batches.size() && delivery.hasRoom(); i++) {
-            if (first + i == window.next()) {
-                Bytes batch = batches.get(i);
-                long checksum = batch.checksum();
-                if (!window.passNext(checksum)) {
-                    return false;
-                }
-                delivery.deliver(acceptors.logId(), first + i, checksum, batch, nowNanos, effects);
-                checkSoon();
-            }
-        }
-        return true;
     }
 }
