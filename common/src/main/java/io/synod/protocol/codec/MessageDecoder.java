@@ -61,6 +61,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageDecoder {
 
+    /** The size of a promise page's entry with an empty batch. It bounds how many entries a page can claim to have. */
+    private static final int ENTRY_BYTES_MIN = MessageSize.ofEntry(new AcceptedEntry(1, Ballot.NONE, Bytes.EMPTY));
+
     /** The maximum length of a list of learners in a trim request or a trim state. */
     private static final int HELD_MAX = 65_535;
 
@@ -148,7 +151,7 @@ final class MessageDecoder {
         LogId logId = logId(in);
         StorageId storageId = knownStorageId(in);
         List<StorageId> storageIds = storageIds(in);
-        int entryCount = in.requireCount(in.getInt(), Integer.MAX_VALUE, MessageSize.ACCEPTED_ENTRY_FIXED);
+        int entryCount = in.requireCount(in.getInt(), Integer.MAX_VALUE, ENTRY_BYTES_MIN);
         List<AcceptedEntry> entries = new ArrayList<>(entryCount);
         long above = from - 1;
         for (int i = 0; i < entryCount && in.rejected() == null; i++) {
@@ -231,7 +234,7 @@ final class MessageDecoder {
         StorageId storageId = knownStorageId(in);
         LogId logId = logId(in);
         long held = instance(in);
-        int count = in.requireCount(in.getUnsignedByte(), ProtocolLimits.HASHES_MAX, MessageSize.PREFIX_HASH);
+        int count = in.requireCount(in.getUnsignedByte(), ProtocolLimits.HASHES_MAX, 2 * Long.BYTES);
         List<PrefixHash> hashes = new ArrayList<>(count);
         long above = 0;
         for (int i = 0; i < count; i++) {
@@ -268,7 +271,7 @@ final class MessageDecoder {
         long asked = notNegative(in);
         long trimPoint = instance(in);
         List<Integer> excluded = ids(in);
-        int count = in.requireCount(in.getUnsignedShort(), HELD_MAX, MessageSize.INSTANCE);
+        int count = in.requireCount(in.getUnsignedShort(), HELD_MAX, Long.BYTES);
         List<Long> held = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             held.add(instance(in));
@@ -323,7 +326,7 @@ final class MessageDecoder {
     }
 
     private List<StorageId> storageIds(WireReader in) {
-        int count = in.requireCount(in.getUnsignedByte(), acceptors, MessageSize.STORAGE_ID);
+        int count = in.requireCount(in.getUnsignedByte(), acceptors, 2 * Long.BYTES);
         List<StorageId> storageIds = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             storageIds.add(storageId(in));
@@ -332,7 +335,7 @@ final class MessageDecoder {
     }
 
     private static OwnSessions ownSessions(WireReader in) {
-        int count = in.requireCount(in.getUnsignedByte(), OwnSessions.SESSIONS_MAX, MessageSize.SESSION_ID);
+        int count = in.requireCount(in.getUnsignedByte(), OwnSessions.SESSIONS_MAX, Long.BYTES + Integer.BYTES);
         List<SessionId> sessions = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             sessions.add(sessionId(in));

@@ -59,6 +59,11 @@ final class MessageEncoder {
      * {@link MessageSize#of} returns.
      */
     static void encode(Message message, int level, ByteBuffer out) {
+        encode(message, level, new WireWriter(out));
+    }
+
+    /** Gives the fields of a message's body to a writer. Their size must not depend on the level. */
+    static void encode(Message message, int level, WireWriter out) {
         switch (message) {
             case Prepare prepare -> {
                 ballot(prepare.ballot(), out);
@@ -68,7 +73,7 @@ final class MessageEncoder {
             case Accept accept -> {
                 ballot(accept.ballot(), out);
                 out.putLong(accept.instance());
-                accept.value().writeTo(out);
+                out.put(accept.value());
             }
             case Accepted accepted -> accepted(accepted, out);
             case Preempted preempted -> {
@@ -121,14 +126,14 @@ final class MessageEncoder {
             }
             case Submit submit -> {
                 out.putLong(submit.logId().value()).putLong(submit.attempt());
-                submit.entries().writeTo(out);
+                out.put(submit.entries());
             }
             case SubmitRefused refused ->
                     out.putLong(refused.attempt()).put(Codes.of(refused.reason())).putInt(refused.leaderId());
             case LeaderHint hint -> out.putInt(hint.leaderId());
             case Forward forward -> {
                 out.putLong(forward.logId().value()).putLong(forward.client()).putLong(forward.attempt());
-                forward.entries().writeTo(out);
+                out.put(forward.entries());
             }
             case ForwardRefused refused ->
                     out.putLong(refused.client())
@@ -159,7 +164,7 @@ final class MessageEncoder {
                 out.putLong(located.number()).putLong(located.deliveredAt()).putInt(located.index());
                 digest(located.value(), out);
             }
-            case MembershipUpdate update -> out.put(MembershipBytes.of(update.memberships()));
+            case MembershipUpdate update -> out.put(Bytes.wrap(MembershipBytes.of(update.memberships())));
             case LogEnded ended -> out.putLong(ended.log().value());
             case ReadQuestion question -> out.putLong(question.number()).putLong(question.logId().value());
             case ReadAnswer answer -> {
@@ -170,15 +175,15 @@ final class MessageEncoder {
         }
     }
 
-    private static void digest(Digest digest, ByteBuffer out) {
+    private static void digest(Digest digest, WireWriter out) {
         out.putLong(digest.high()).putLong(digest.low());
     }
 
-    private static void sessionId(SessionId session, ByteBuffer out) {
+    private static void sessionId(SessionId session, WireWriter out) {
         out.putLong(session.instance()).putInt(session.ordinal());
     }
 
-    private static void promise(PromisePage promise, ByteBuffer out) {
+    private static void promise(PromisePage promise, WireWriter out) {
         ballot(promise.ballot(), out);
         out.putLong(promise.from())
                 .putLong(promise.through())
@@ -190,21 +195,23 @@ final class MessageEncoder {
         List<AcceptedEntry> entries = promise.entries();
         out.putInt(entries.size());
         for (int i = 0; i < entries.size(); i++) {
-            AcceptedEntry entry = entries.get(i);
-            out.putLong(entry.instance());
-            ballot(entry.ballot(), out);
-            out.putInt(entry.value().length());
-            entry.value().writeTo(out);
+            entry(entries.get(i), out);
         }
     }
 
-    private static void accepted(Accepted accepted, ByteBuffer out) {
+    static void entry(AcceptedEntry entry, WireWriter out) {
+        out.putLong(entry.instance());
+        ballot(entry.ballot(), out);
+        out.putInt(entry.value().length()).put(entry.value());
+    }
+
+    private static void accepted(Accepted accepted, WireWriter out) {
         Bytes value = accepted.value();
         ballot(accepted.ballot(), out);
         out.putLong(accepted.instance()).putLong(accepted.checksum())
                 .put(accepted.envelopes() ? Codes.ENVELOPES : Codes.of(value != null));
         if (value != null) {
-            value.writeTo(out);
+            out.put(value);
         }
     }
 
@@ -217,7 +224,7 @@ final class MessageEncoder {
         return values && envelopes && level >= Levels.LINKS ? Codes.ENVELOPES : Codes.of(values);
     }
 
-    private static void acceptorState(AcceptorBeacon state, ByteBuffer out) {
+    private static void acceptorState(AcceptorBeacon state, WireWriter out) {
         storageId(state.storageId(), out);
         out.putLong(state.logId().value()).put(Codes.of(state.status()));
         ballot(state.promised(), out);
@@ -230,7 +237,7 @@ final class MessageEncoder {
                 .put((byte) (state.nearlyFull() ? 1 : 0));
     }
 
-    private static void report(Report report, ByteBuffer out) {
+    private static void report(Report report, WireWriter out) {
         storageId(report.storageId(), out);
         List<PrefixHash> hashes = report.hashes();
         out.putLong(report.logId().value()).putLong(report.held()).put((byte) hashes.size());
@@ -239,14 +246,14 @@ final class MessageEncoder {
         }
     }
 
-    private static void ids(List<Integer> ids, ByteBuffer out) {
+    private static void ids(List<Integer> ids, WireWriter out) {
         out.putShort((short) ids.size());
         for (int i = 0; i < ids.size(); i++) {
             out.putShort((short) (int) ids.get(i));
         }
     }
 
-    private static void trimState(TrimState state, ByteBuffer out) {
+    private static void trimState(TrimState state, WireWriter out) {
         List<Long> held = state.held();
         out.putLong(state.asked()).putLong(state.trimPoint());
         ids(state.excluded(), out);
@@ -256,18 +263,18 @@ final class MessageEncoder {
         }
     }
 
-    private static void ballot(Ballot ballot, ByteBuffer out) {
+    private static void ballot(Ballot ballot, WireWriter out) {
         out.putLong(ballot.round()).putInt(ballot.proposerId()).putLong(ballot.incarnation());
     }
 
-    private static void storageIds(List<StorageId> ids, ByteBuffer out) {
+    private static void storageIds(List<StorageId> ids, WireWriter out) {
         out.put((byte) ids.size());
         for (int i = 0; i < ids.size(); i++) {
             storageId(ids.get(i), out);
         }
     }
 
-    private static void storageId(StorageId id, ByteBuffer out) {
+    private static void storageId(StorageId id, WireWriter out) {
         out.putLong(id.generation()).putLong(id.random());
     }
 }
