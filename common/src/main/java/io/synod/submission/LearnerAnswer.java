@@ -1,7 +1,6 @@
 package io.synod.submission;
 
 import io.synod.protocol.stream.AppendFindings;
-import java.io.IOException;
 
 /** The result of a question to a learner, as data. */
 public sealed interface LearnerAnswer {
@@ -28,23 +27,4 @@ public sealed interface LearnerAnswer {
 
     /** Finding or asking the learner threw an unchecked exception. */
     record Thrown(RuntimeException exception) implements Conclusive {}
-
-    /** Asks a learner on the calling thread, and waits for the answer. */
-    static LearnerAnswer to(SubmissionEffect.Ask question) {
-        try {
-            return switch (question) {
-                case SubmissionEffect.AskLevel ask -> new Level(ask.learner().streamLevel());
-                case SubmissionEffect.AskCheck ask -> new Found(ask.learner().check(ask.log(), ask.append()));
-            };
-        } catch (IOException e) {
-            return new Silent(String.valueOf(e.getMessage()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return new Silent(e.toString());
-        } catch (StreamCalls.ImpossibleException e) {
-            return new Denied(e.outcome());
-        } catch (RuntimeException e) {
-            return new Thrown(e);
-        }
-    }
 }

@@ -41,4 +41,24 @@ public interface StreamCalls {
      * @param log the log that the append's positions belong to; {@link LogId#UNKNOWN} stands for the present log
      */
     AppendFindings check(LogId log, AtomicAppend append) throws IOException, InterruptedException, ImpossibleException;
+
+    /** Asks a learner on the calling thread, and waits for the answer. */
+    static LearnerAnswer ask(SubmissionEffect.Ask question) {
+        try {
+            return switch (question) {
+                case SubmissionEffect.AskLevel ask -> new LearnerAnswer.Level(ask.learner().streamLevel());
+                case SubmissionEffect.AskCheck ask ->
+                        new LearnerAnswer.Found(ask.learner().check(ask.log(), ask.append()));
+            };
+        } catch (IOException e) {
+            return new LearnerAnswer.Silent(String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new LearnerAnswer.Silent(e.toString());
+        } catch (ImpossibleException e) {
+            return new LearnerAnswer.Denied(e.outcome());
+        } catch (RuntimeException e) {
+            return new LearnerAnswer.Thrown(e);
+        }
+    }
 }

@@ -366,7 +366,7 @@ public final class Submissions implements OutputSink {
         Thread.ofVirtual().name("synod-question").start(() -> {
             LearnerAnswer answer = new LearnerAnswer.Silent("the thread that asked has failed");
             try {
-                answer = LearnerAnswer.to(question);
+                answer = StreamCalls.ask(question);
             } finally {
                 queue(new Reply(question.number(), answer, this::queue));
             }

@@ -110,7 +110,7 @@ class SubmissionMachineTests {
         List<SubmissionEffect> others = new ArrayList<>();
         for (SubmissionEffect effect = machine.nextEffect(); effect != null; effect = machine.nextEffect()) {
             if (effect instanceof Ask ask) {
-                machine.onAnswer(ask.number(), LearnerAnswer.to(ask), nowNanos);
+                machine.onAnswer(ask.number(), StreamCalls.ask(ask), nowNanos);
             } else {
                 others.add(effect);
             }
@@ -311,7 +311,7 @@ class SubmissionMachineTests {
         give(2, CONFLICT);
         AskCheck second = new AskCheck(2, learner, LOG, question.withConditions(List.of(new Condition("s", LATER))));
         assertThat(effects()).containsExactly(second);
-        machine.onAnswer(2, LearnerAnswer.to(second), nowNanos);
+        machine.onAnswer(2, StreamCalls.ask(second), nowNanos);
         machine.append("repeat", append(KEY), nowNanos);
         give(3, DECIDED);
         assertThat(effects()).containsExactly(new AppendEnded("a", HELD), new AppendEnded("repeat", HELD));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings("SameNameButDifferent") // versions of one type
 class StoredTypesTests {
 
-    /** Of {@link #filledBank}, and the two commands that filled it, as commit b35dc114 wrote them. */
+    /** Of {@link #filledBank}, and the two commands that filled it, in format 1. */
     private static final String FORMAT_1_SNAPSHOT =
             "ChBhY2NvdW50c0RMaXN0PEFjY291bnRbbG9uZyBjZW50c10+IGFjY291bnRzAQECAQoKYm9va3NATGlzdDxNYXA8SW"
                     + "50ZWdlciwgU3RyaW5nPj4gYm9va3MBAQAMYnJhbmNoHkJyYW5jaFtdIGJyYW5jaAEMb3JkZXJzJExpc3Q8T3JkZXI+"

@@ -118,12 +118,9 @@ public enum MessageType {
     }
 
     /**
-     * Returns whether a message code is retired. Only earlier builds send messages with retired codes, at protocol
-     * level 2. Receivers skip such a message and accept the rest of its datagram.
-     *
-     * <p>Level 3 reuses two retired codes, for {@link OwnSessions} and {@link ClockReading}. Older level-3 builds do
-     * not know these two messages, but still treat their codes as retired. So those builds skip the messages instead of
-     * rejecting the datagram.
+     * Returns whether a message code is retired. Only version 0.2 sends messages with retired codes, at protocol level
+     * 2. Receivers skip such a message and accept the rest of its datagram. Level 3 reuses two of those codes, for
+     * {@link OwnSessions} and {@link ClockReading}.
      */
     static boolean isRetired(int code, int level) {
         return code >= RETIRED_FIRST && code <= RETIRED_LAST && (level < Levels.LINKS || ofCode(code) == null);

@@ -1,4 +1,4 @@
-package io.synod.architecture;
+package io.synod.system.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -7,13 +7,11 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -22,7 +20,7 @@ import java.util.stream.Stream;
  * What keeps a role deterministic: the same messages at the same times bring about the same effects, here and in the
  * simulation. Each ban says what to use instead.
  */
-public final class RoleRules {
+final class RoleRules {
 
     private static final Set<String> CLOCKS = Set.of("java.lang.System.nanoTime", "java.lang.System.currentTimeMillis");
     private static final Set<String> RANDOM = Set.of("java.lang.Math.random", "java.lang.StrictMath.random",
@@ -37,19 +35,13 @@ public final class RoleRules {
 
     private RoleRules() {}
 
-    /** Reads the compiled classes of packages from the class path, without tests. */
-    public static JavaClasses classes(String... packages) {
-        return new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages(packages);
-    }
-
     /**
      * All that a role must keep to.
      *
      * @param rolePackage the role's package, such as {@code io.synod.acceptor}; packages below it are not meant
      * @param roles packages of other roles that it is made of
      */
-    public static ArchRule pureRole(String rolePackage, String... roles) {
+    static ArchRule pureRole(String rolePackage, String... roles) {
         String[] allowed = Stream.concat(Stream.of(roles), Stream.of(rolePackage, "io.synod.protocol..",
                 "io.synod.role", "java..", "org.jspecify.annotations")).toArray(String[]::new);
         ArchRule own = noClasses().that().resideInAPackage(rolePackage).should().dependOnClassesThat(
@@ -61,58 +53,65 @@ public final class RoleRules {
     }
 
     /** The part of the rules that also holds for what roles are made of and are driven by. */
-    public static ArchRule deterministic(String... packages) {
-        CompositeArchRule all = CompositeArchRule.of(noCalls(packages, RoleRules::isClock)
-                .as("No clock: the time is an argument, nowNanos"));
-        all = all.and(noUse(packages, "java.time..")
-                .as("No java.time: the time is an argument, nowNanos, and a span is a long in nanoseconds"));
-        all = all.and(noCalls(packages, call -> RANDOM.contains(name(call))).as(
-                "No randomness of one's own: it is handed in as a java.util.random.RandomGenerator"));
-        all = all.and(noUse(packages, List.of("java.util.Random", "java.util.SplittableRandom",
-                "java.security.SecureRandom", "java.util.concurrent.ThreadLocalRandom"))
-                .as("No generator of one's own: a java.util.random.RandomGenerator is handed in"));
-        all = all.and(noUse(packages, "java.io..", "java.nio.file..", "java.nio.channels..", "java.net..").as(
-                "No I/O: record a write, a message or an output, and the node carries it out"));
-        all = all.and(noUse(packages, List.of("java.util.HashMap", "java.util.HashSet", "java.util.IdentityHashMap",
-                "java.util.WeakHashMap", "java.util.Hashtable")).as(
-                        "No unordered collection: use an array, ArrayDeque, EnumMap, LinkedHashMap or TreeMap"));
-        all = all.and(noCalls(packages, call -> UNORDERED.contains(name(call)))
-                .as("No unordered collection: List.of, EnumSet, LinkedHashSet, LinkedHashMap or TreeMap keep an order"));
-        return all.and(singleThreaded(packages));
+    static ArchRule deterministic(String... packages) {
+        return CompositeArchRule.of(deterministic(resideInAnyPackage(packages)))
+                .and(noUse(resideInAnyPackage(packages), "java.time..")
+                        .as("No java.time: the time is an argument, nowNanos, and a span is a long in nanoseconds"));
     }
 
-    private static ArchRule singleThreaded(String... packages) {
+    /** The same rules for any choice of classes, which may hold times as values of {@code java.time}. */
+    static ArchRule deterministic(DescribedPredicate<JavaClass> chosen) {
+        CompositeArchRule all = CompositeArchRule.of(noCalls(chosen, RoleRules::isClock)
+                .as("No clock: the time is an argument, nowNanos"));
+        all = all.and(noCalls(chosen, call -> RANDOM.contains(name(call))).as(
+                "No randomness of one's own: it is handed in as a java.util.random.RandomGenerator"));
+        all = all.and(noUse(chosen, List.of("java.util.Random", "java.util.SplittableRandom",
+                "java.security.SecureRandom", "java.util.concurrent.ThreadLocalRandom"))
+                .as("No generator of one's own: a java.util.random.RandomGenerator is handed in"));
+        all = all.and(noUse(chosen, "java.io..", "java.nio.file..", "java.nio.channels..", "java.net..").as(
+                "No I/O: record a write, a message or an output, and the node carries it out"));
+        all = all.and(noUse(chosen, List.of("java.util.HashMap", "java.util.HashSet", "java.util.IdentityHashMap",
+                "java.util.WeakHashMap", "java.util.Hashtable")).as(
+                        "No unordered collection: use an array, ArrayDeque, EnumMap, LinkedHashMap or TreeMap"));
+        all = all.and(noCalls(chosen, call -> UNORDERED.contains(name(call)))
+                .as("No unordered collection: List.of, EnumSet, LinkedHashSet, LinkedHashMap or TreeMap keep an order"));
+        return all.and(singleThreaded(chosen));
+    }
+
+    private static ArchRule singleThreaded(DescribedPredicate<JavaClass> chosen) {
         DescribedPredicate<JavaClass> concurrency = describe("serve several threads",
                 c -> (c.getPackageName().startsWith("java.util.concurrent")
                         && !c.getName().equals("java.util.concurrent.TimeUnit"))
                         || c.isAssignableTo(Thread.class));
-        ArchRule types = noClasses().that().resideInAnyPackage(packages).should().dependOnClassesThat(concurrency)
+        ArchRule types = noClasses().that(chosen).should().dependOnClassesThat(concurrency)
                 .as("No threads, locks or futures: one thread calls a role, and what lasts is a state and a deadline");
-        ArchRule locks = ArchRuleDefinition.noMethods().that().areDeclaredInClassesThat().resideInAnyPackage(packages)
+        ArchRule locks = ArchRuleDefinition.noMethods().that().areDeclaredInClassesThat(chosen)
                 .should().haveModifier(JavaModifier.SYNCHRONIZED)
                 .as("No locks: one thread calls a role");
-        ArchRule streams = noCalls(packages, call -> STREAMS.contains(call.getTarget().getName()))
+        ArchRule streams = noCalls(chosen, call -> STREAMS.contains(call.getTarget().getName()))
                 .as("No parallel streams: one thread calls a role");
         return CompositeArchRule.of(types).and(locks).and(streams);
     }
 
-    private static ArchRule noUse(String[] packages, String... banned) {
-        return noClasses().that().resideInAnyPackage(packages).should().dependOnClassesThat()
+    private static ArchRule noUse(DescribedPredicate<JavaClass> chosen, String... banned) {
+        return noClasses().that(chosen).should().dependOnClassesThat()
                 .resideInAnyPackage(banned);
     }
 
-    private static ArchRule noUse(String[] packages, List<String> banned) {
-        return noClasses().that().resideInAnyPackage(packages).should().dependOnClassesThat(
+    private static ArchRule noUse(DescribedPredicate<JavaClass> chosen, List<String> banned) {
+        return noClasses().that(chosen).should().dependOnClassesThat(
                 describe("are " + String.join(", ", banned), c -> banned.contains(c.getName())));
     }
 
-    private static ArchRule noCalls(String[] packages, java.util.function.Predicate<JavaAccess<?>> banned) {
-        return noClasses().that().resideInAnyPackage(packages).should()
+    private static ArchRule noCalls(DescribedPredicate<JavaClass> chosen, java.util.function.Predicate<JavaAccess<?>> banned) {
+        return noClasses().that(chosen).should()
                 .accessTargetWhere(describe("is banned", banned)).allowEmptyShould(true);
     }
 
     private static boolean isClock(JavaAccess<?> call) {
-        return CLOCKS.contains(name(call));
+        return CLOCKS.contains(name(call)) || call.getTargetOwner().isAssignableTo(InstantSource.class)
+                || call.getTargetOwner().getPackageName().startsWith("java.time")
+                        && call.getTarget().getName().equals("now");
     }
 
     private static String name(JavaAccess<?> call) {

@@ -1,4 +1,4 @@
-package io.synod.architecture;
+package io.synod.system.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +23,8 @@ import org.slf4j.LoggerFactory;
 /** {@code protocol <- role <- link <- runtime <- udp <- cluster}: arrows go only this way, and roles see only the first two. */
 class ArchitectureTests {
 
-    private static final JavaClasses COMMON = RoleRules.classes("io.synod");
+    private static final JavaClasses COMMON =
+            new ClassFileImporter().importPath(Path.of(System.getProperty("synod.root"), "common/target/classes"));
 
     @Test
     void theClassesAreThere() {
@@ -100,7 +102,7 @@ class ArchitectureTests {
             new ReentrantLock().lock();
         }
 
-        void io(java.nio.file.Path path) {
+        void io(Path path) {
             LoggerFactory.getLogger(Impure.class).info("{}", path);
         }
     }
@@ -111,7 +113,7 @@ class ArchitectureTests {
             "no Spring, Micrometer or logger"})
     void eachBanIsSeenAndSaysWhatToUseInstead(String text) {
         JavaClasses impure = new ClassFileImporter().importClasses(Impure.class);
-        ArchRule rule = RoleRules.pureRole("io.synod.architecture");
+        ArchRule rule = RoleRules.pureRole("io.synod.system.architecture");
         assertThatThrownBy(() -> rule.check(impure)).isInstanceOf(AssertionError.class).hasMessageContaining(text);
     }
 }
