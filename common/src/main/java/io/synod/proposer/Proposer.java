@@ -237,7 +237,7 @@ public class Proposer implements Role {
             case Preempted preempted -> onPreempted(acceptorId(from), preempted, nowNanos, out);
             case AcceptRefused refused -> onAcceptRefused(acceptorOfLog(from), refused, nowNanos);
             case Trimmed trimmed -> onTrimmed(acceptorOfLog(from), trimmed);
-            case AcceptorBeacon beacon -> onBeacon(from, beacon, nowNanos, out);
+            case AcceptorBeacon beacon -> onBeacon(from, beacon, nowNanos);
             case ClockReading reading -> onClockReading(acceptorOfLog(from), reading, nowNanos);
             case Heartbeat heartbeat -> onHeartbeat(from, heartbeat, nowNanos, out);
             case Repropose request -> onRepropose(request, nowNanos);
@@ -347,7 +347,7 @@ public class Proposer implements Role {
         }
     }
 
-    private void onBeacon(Sender from, AcceptorBeacon beacon, long nowNanos, Effects out) {
+    private void onBeacon(Sender from, AcceptorBeacon beacon, long nowNanos) {
         int acceptor = anyAcceptorId(from);
         if (acceptor < 0) {
             return;

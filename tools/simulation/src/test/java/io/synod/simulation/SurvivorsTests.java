@@ -101,6 +101,6 @@ class SurvivorsTests {
 
     @Test
     void r2SurvivorsThatFollowOnlyASuccessorAreStranded() {
-        assertThat(survivorsWrite(Levels.BOUND, NodeMutants.followsOnlyItsSuccessor())).isFalse();
+        assertThat(survivorsWrite(Levels.LINKS, NodeMutants.followsOnlyItsSuccessor())).isFalse();
     }
 }
